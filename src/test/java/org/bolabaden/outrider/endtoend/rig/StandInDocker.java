@@ -31,7 +31,6 @@ public final class StandInDocker implements AutoCloseable {
     private final Set<String> paused = new HashSet<>();
     private final Map<String, Instant> createdAt = new HashMap<>();
     private final Map<String, Instant> startedAt = new HashMap<>();
-    private final StandInVolumes volumes = new StandInVolumes(this::announce);
     private Optional<String> dictatedList = Optional.empty();
     private String version = "1.47";
 
@@ -58,10 +57,6 @@ public final class StandInDocker implements AutoCloseable {
     /** Returns the method and path of each request so far. */
     public List<String> asked() {
         return socket.asked();
-    }
-
-    public StandInVolumes volumes() {
-        return volumes;
     }
 
     /** Listens at a new socket and keeps its containers, as a Docker does that restarts with live-restore. */
@@ -120,9 +115,8 @@ public final class StandInDocker implements AutoCloseable {
         start(container.name());
     }
 
-    /** Creates the container and those of its volumes that are missing, as {@code docker create} does. */
+    /** Creates the container, as {@code docker create} does. */
     public synchronized void create(Container container) {
-        volumes.createMissing(container);
         containers.put(container.name(), container);
         stopped.add(container.name());
         exitCodes.remove(container.name());
@@ -146,7 +140,6 @@ public final class StandInDocker implements AutoCloseable {
         paused.remove(name);
         exitCodes.remove(name);
         startedAt.put(containers.get(name).id(), Instant.now());
-        volumes.mount(containers.get(name));
         announce(containers.get(name).event("start"));
     }
 
@@ -158,7 +151,6 @@ public final class StandInDocker implements AutoCloseable {
     /** Docker reports the container as stopped. The server at its address is the test's to close. */
     public synchronized void stop(String name) {
         stopped.add(name);
-        volumes.unmount(containers.get(name));
         announce(containers.get(name).event("die"));
     }
 
@@ -166,7 +158,6 @@ public final class StandInDocker implements AutoCloseable {
     public synchronized void exit(String name, int code) {
         stopped.add(name);
         exitCodes.put(name, code);
-        volumes.unmount(containers.get(name));
         announce(containers.get(name).event("die", Map.of("name", name, "exitCode", Integer.toString(code))));
     }
 
@@ -215,7 +206,6 @@ public final class StandInDocker implements AutoCloseable {
         containers.clear();
         stopped.clear();
         next.forEach(container -> containers.put(container.name(), container));
-        next.forEach(volumes::createMissing);
         next.stream()
                 .map(container -> container.event("start"))
                 .findFirst()
@@ -249,21 +239,13 @@ public final class StandInDocker implements AutoCloseable {
                     .map(list -> jsonText(200, list))
                     .orElseGet(() -> json(200, list(request.path().matches(".*[?&]all=(1|true).*"))));
         }
-        if (path.startsWith("/volumes")) {
-            return found(volumes.answer(path), "no such volume");
-        }
         String wanted = path.replaceAll("^/containers/|/json$", "");
-        return found(
-                containers.values().stream()
-                        .filter(container -> container.id().equals(wanted)
-                                || container.name().equals(wanted))
-                        .findFirst()
-                        .map(this::inspected),
-                "no such container");
-    }
-
-    private HttpMessage found(Optional<?> value, String otherwise) {
-        return value.map(one -> json(200, one)).orElseGet(() -> json(404, Map.of("message", otherwise)));
+        return containers.values().stream()
+                .filter(container ->
+                        container.id().equals(wanted) || container.name().equals(wanted))
+                .findFirst()
+                .map(container -> json(200, inspected(container)))
+                .orElseGet(() -> json(404, Map.of("message", "no such container")));
     }
 
     private List<Map<String, Object>> list(boolean alsoStopped) {
