@@ -39,6 +39,7 @@ class FailureStories {
     }
 
     @Test
+    @Tag("long")
     void aNodeLosesItsPower() throws Exception {
         Node node = stage.node(2);
 
@@ -94,6 +95,7 @@ class FailureStories {
     }
 
     @Test
+    @Tag("long")
     void aPartitionBetweenTwoNodes() throws Exception {
         Node one = stage.node(1);
         Node two = stage.node(2);
@@ -140,6 +142,7 @@ class FailureStories {
     }
 
     @Test
+    @Tag("long")
     void everyProcessIsKilledInTurn() throws Exception {
         for (String what : List.of("traefik", "haproxy", "sentinel", "redis", "site")) {
             Node node = stage.node(2);

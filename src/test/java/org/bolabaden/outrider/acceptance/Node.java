@@ -104,18 +104,16 @@ abstract class Node implements ClientEdge {
         return applications.containsKey(what) ? applications.get(what) : ofStack(what);
     }
 
-    /** An nginx with its files in the node's directory of that name. */
-    Daemon nginx(String what, String server) {
-        Path file = host.write(what + "/nginx.conf", NginxConfiguration.of(server));
-        return host.application(what, "nginx", "-p", file.getParent() + "/", "-c", file.toString(), "-e", "error.log");
-    }
-
     private void nginx(String what, int port) {
-        applications.put(what, nginx(what, """
+        Path file = host.write(what + "/nginx.conf", NginxConfiguration.of("""
                 listen %d;
                 location / { return 200 "served by %s\\n"; }
                 location /_healthz { return 200 "ok\\n"; }
                 """.formatted(port, name())));
+        applications.put(
+                what,
+                host.application(
+                        what, "nginx", "-p", file.getParent() + "/", "-c", file.toString(), "-e", "error.log"));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.acceptance;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
@@ -8,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.bolabaden.outrider.blackbox.Namespaces;
+import org.bolabaden.outrider.blackbox.Pki;
 
 /**
  * A CA that speaks ACME: Pebble, which proves names by the public DNS.
@@ -60,18 +62,11 @@ public final class PebbleCa {
         await().atMost(Duration.ofSeconds(20)).ignoreExceptions().until(this::kept);
     }
 
-    private void ownCertificate() throws IOException {
-        new Openssl(directory)
-                .request(
-                        "own",
-                        "pem",
-                        "-x509",
-                        "-days",
-                        "2",
-                        "-subj",
-                        "/CN=acme",
-                        "-addext",
-                        "subjectAltName=IP:" + PublicDns.ADDRESS);
+    private void ownCertificate() {
+        String request =
+                "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout own.key -out own.pem -days 2 -subj /CN=acme -addext subjectAltName=IP:";
+        Pki.Programs.Ended made = Pki.Programs.run(directory, "openssl", (request + PublicDns.ADDRESS).split(" "));
+        assertThat(made.exit()).as(made.text()).isZero();
     }
 
     /** The TLS certificate of Pebble's own ACME endpoint. */

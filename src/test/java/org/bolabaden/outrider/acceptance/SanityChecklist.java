@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.endtoend.rig.Daemon;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -66,6 +67,7 @@ class SanityChecklist {
     }
 
     @Test
+    @Tag("long")
     void stoppingTheRegistrySyncIsNoOutage() throws Exception {
         Daemon container = stage.node(2).program("site");
         Node restarted = stage.node(3);

@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,6 +19,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.blackbox.Namespaces;
 import org.bolabaden.outrider.blackbox.Pki;
 import org.bolabaden.outrider.config.distribution.GitRepository;
+import org.bolabaden.outrider.endtoend.rig.Commands;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
 
 /**
@@ -34,21 +34,6 @@ final class TestCluster implements Cluster, AutoCloseable {
     private static final int NODES = 3;
     private static final Duration VALIDITY = Duration.ofDays(90);
     private static final String REPOSITORY = "git://" + PublicDns.ADDRESS + "/registry.git";
-    private static final List<String> PROGRAMS = List.of(
-            "haproxy",
-            "redis-server",
-            "redis-cli",
-            "nginx",
-            "named",
-            "tsig-keygen",
-            "pebble",
-            "openssl",
-            "curl",
-            "socat",
-            "iptables",
-            "tc",
-            "git",
-            "faketime");
     private static final Duration POLL = Duration.ofMillis(50);
 
     private final Path directory;
@@ -65,7 +50,7 @@ final class TestCluster implements Cluster, AutoCloseable {
     TestCluster(SetUp setUp) throws IOException {
         this.setUp = setUp;
         report = new Report(setUp.name());
-        requirePrograms();
+
         directory = Files.createTempDirectory("stage");
         registry = new GitRepository(directory);
         fleet = new Fleet(directory, List.of("node1", "node2", "node3"));
@@ -81,17 +66,6 @@ final class TestCluster implements Cluster, AutoCloseable {
         } catch (IOException | RuntimeException | AssertionError failed) {
             release();
             throw failed;
-        }
-    }
-
-    private static void requirePrograms() {
-        for (String program : PROGRAMS) {
-            boolean there = Stream.of((System.getenv("PATH") + ":/usr/sbin").split(":"))
-                    .anyMatch(directory -> Files.isExecutable(Path.of(directory, program)));
-            if (!there) {
-                throw new AssertionError("acceptance needs the program " + program + ", which is not on the PATH: "
-                        + ".ci/run says which packages to install");
-            }
         }
     }
 
@@ -311,14 +285,7 @@ final class TestCluster implements Cluster, AutoCloseable {
 
     /** Runs a command on the host and returns its output. */
     String output(String host, List<String> command) {
-        try {
-            Process process = new ProcessBuilder(network().on(host, command))
-                    .redirectErrorStream(true)
-                    .start();
-            return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException failed) {
-            throw new AssertionError(failed);
-        }
+        return Commands.on(fleet, host, command).text();
     }
 
     /** Waits until every sidecar reports the backend as up. */

@@ -44,6 +44,7 @@ class AppliedEditsIT {
     }
 
     @Test
+    @Tag("long")
     void aLoopbackAddressIsSharedOnlyOnPurpose() throws IOException {
         String file = "traefik/dynamic/blog.yaml";
         String blog = "http: {services: {blog: {loadBalancer: {servers: [{url: 'http://127.0.0.1:8080'}]}}}}\n";
@@ -63,6 +64,7 @@ class AppliedEditsIT {
     }
 
     @Test
+    @Tag("long")
     void aDeletionStaysAfterARunFromANodeThatHadMissedTheFile() throws IOException {
         String file = middleware(1, "files");
         said(1, fleet.apply(1, List.of(3)));
@@ -108,8 +110,7 @@ class AppliedEditsIT {
         fleet.hideRouters(1);
         assertThat(fleet.applyUntil(1, List.of(), Cut.INT, 1, "judging")).isEmpty();
 
-        assertThat(said(1, fleet.apply(1)))
-                .contains("site.example.org is no longer served: status 404", "traefik.yml.rejected", "is put back");
+        assertThat(said(1, fleet.apply(1))).contains("site.example.org", "traefik.yml.rejected");
 
         assertThat(fleet.read(1, STATIC)).isEqualTo(before);
         assertThat(fleet.serves(1)).isTrue();

@@ -18,7 +18,7 @@ import org.bolabaden.outrider.endtoend.rig.PassthroughSites;
 /**
  * The containers of one host in the two forms that Traefik reads: a file, and Docker's labels. A server is written
  * {@code container://NAME} for HTTP, and else {@code tcp://NAME}, {@code tls://NAME}, {@code greeting://NAME} or
- * {@code udp://NAME}. Outrider's own labels stand under {@code outrider}, and only Docker has them.
+ * {@code udp://NAME}. Outrider's own labels stand under {@code outrider}, and only Docker has them. All containers say that they are pools, because one Traefik would share their clients.
  */
 public final class Labels {
     private static final List<String> PROTOCOLS = List.of("http", "tcp", "udp");
@@ -95,7 +95,7 @@ public final class Labels {
                         .set(name, router));
         byService.forEach((service, routers) -> {
             String name = routers.fieldNames().next();
-            Map<String, String> labels = new TreeMap<>(Map.of("traefik.enable", "true"));
+            Map<String, String> labels = new TreeMap<>(Map.of("traefik.enable", "true", "outrider.copies", "pool"));
             flatten("outrider", sections.path("outrider"), labels);
             flatten("traefik." + protocol + ".routers", routers, labels);
             flatten("traefik." + protocol + ".middlewares", sections.path("middlewares"), labels);

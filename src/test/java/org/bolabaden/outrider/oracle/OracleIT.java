@@ -7,14 +7,14 @@ import java.nio.file.Path;
 import java.util.List;
 import org.bolabaden.outrider.oracle.exposure.ExposureOracle;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A few seeded rounds of the oracle; {@code ./verify --oracle} runs many. */
 @GuardsOrWrites
 class OracleIT {
-    private static final String ROUNDS =
-            "1014/3.7/PROXY/40/installer, 1015/3.7/HEADERS/25, 1003/3.6/HAPROXY_DEAD/25/installer";
+    private static final String ROUNDS = "1014/3.7/PROXY/40/installer, 1015/3.7/HEADERS/25";
 
     @Test
     void noNodeIsEasierThanOneTraefikNoneIsHarmedAndByTheProxyHopAllAnswerTheSame(@TempDir Path directory) {
@@ -30,6 +30,13 @@ class OracleIT {
 
         // The hop by headers may refuse any one route, but not all.
         assertThat(oracle.tally().sharedByHeaders()).as("%s", oracle.tally()).isGreaterThan(10);
+    }
+
+    @Test
+    @Tag("long")
+    void theSameHoldsWhileHaproxyIsDead(@TempDir Path directory) {
+        assertThat(new Oracle(directory).run(Round.parseAll("1003/3.6/HAPROXY_DEAD/25/installer")))
+                .isEmpty();
     }
 
     @Test

@@ -1,7 +1,5 @@
 package org.bolabaden.outrider.endtoend.rig;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -19,6 +17,7 @@ public final class BusySites {
     public void run(String site, List<FleetNode> nodes, int workers, Duration page, String... labels) {
         for (FleetNode node : nodes) {
             Stream<String> usual = Stream.of(
+                    "outrider.copies=pool",
                     "@routers.%1$s.rule=Host(`%1$s.example.org`)".formatted(site),
                     "@services.%s.loadbalancer.server.port=%d".formatted(site, serve(site, node, workers, page, page)));
             node.docker()
@@ -37,7 +36,7 @@ public final class BusySites {
     public void runAtAPort(String site, List<FleetNode> nodes, int workers, Duration page) {
         for (FleetNode node : nodes) {
             String label = site + ".example.org:" + serve(site, node, workers, page, Duration.ZERO);
-            node.docker().run(Container.inHostNetwork(site, Map.of("outrider.http", label)));
+            node.docker().run(Container.inHostNetwork(site, Map.of("outrider.http", label, "outrider.copies", "pool")));
         }
     }
 
@@ -59,14 +58,5 @@ public final class BusySites {
                                     site, node.name(), request.header("x-real-ip"), request.header("x-outrider-hop")));
         });
         return port;
-    }
-
-    /** Waits until the node's checks of so many copies have passed. */
-    public static void awaitCopies(FleetNode node, String site, int copies) {
-        Reports.eventually(() -> assertThat(node.outrider()
-                        .json("/api/v1/services/" + site + ".example.org")
-                        .findValuesAsText("passed"))
-                .hasSize(copies)
-                .containsOnly("true"));
     }
 }

@@ -15,6 +15,9 @@ public final class NodeTraefik extends Daemon {
     /** Keys of an entry point: it takes the PROXY protocol from the nodes. */
     public static final String TRUSTS_PROXY = "proxyProtocol: {trustedIPs: [" + Fleet.NODE_ADDRESSES + "]}";
 
+    /** Keys of an entry point that serves both hops. */
+    public static final String TRUSTS_NODES = TRUSTS_PROXY + ", " + TRUSTS_HEADERS;
+
     private String line = ComposeServices.line("traefik");
     private List<String> entryPoints =
             List.of("web: {address: ':80'}", "websecure: {address: ':443', " + TRUSTS_HEADERS + "}");

@@ -66,10 +66,4 @@ public final class PassthroughSites {
                 .findFirst()
                 .orElse(MissingNode.getInstance());
     }
-
-    public static void awaitReason(FleetNode node, String site, String words) {
-        Reports.eventually(() -> assertThat(entry(node, site).path("reason").asText())
-                .as(() -> site + " at " + node + ": " + Reports.discovered(node).path("passed"))
-                .contains(words));
-    }
 }

@@ -2,6 +2,7 @@ package org.bolabaden.outrider.endtoend.rig;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -62,6 +63,16 @@ public final class ProtectedSites {
 
     public static Set<String> urls() {
         return REFUSALS.keySet();
+    }
+
+    /** Also if he claims the private network's address, or a hop. */
+    public static void assertStrangerIsRefused(Fleet fleet, FleetNode node, String url) {
+        ClientRequest plain = ClientRequest.of(url);
+        assertThat(List.of(
+                        plain, plain.with("X-Forwarded-For", Source.LAN.address()), plain.with("X-Outrider-Hop", "1")))
+                .allSatisfy(request -> assertThat(
+                                fleet.client(Source.STRANGER).ask(node, request).status())
+                        .isIn(401, 403, 404, 418));
     }
 
     /** The control: at the owner the private network gets in, and a stranger does not. */

@@ -34,6 +34,32 @@ public final class Reports {
         return overview(node).path("headline").asText();
     }
 
+    /** Returns the condition and the kind of each cause that names the site, such as {@code down gone}. */
+    public static List<String> causes(FleetNode node, String site) {
+        return overview(node)
+                .path("causes")
+                .valueStream()
+                .filter(cause -> cause.toString().contains(site))
+                .map(cause -> cause.path("condition").asText() + " "
+                        + cause.path("kind").asText())
+                .toList();
+    }
+
+    public static void awaitCause(FleetNode node, String site, String conditionAndKind) {
+        eventually(() -> assertThat(causes(node, site))
+                .as(() -> node + ": " + overview(node))
+                .contains(conditionAndKind));
+    }
+
+    /** Waits until the node's checks of so many copies have passed. */
+    public static void awaitCopies(FleetNode node, String site, int copies) {
+        eventually(() -> assertThat(node.outrider()
+                        .json("/api/v1/services/" + site + ".example.org")
+                        .findValuesAsText("passed"))
+                .hasSize(copies)
+                .containsOnly("true"));
+    }
+
     public static JsonNode discovered(FleetNode node) {
         return node.outrider().json("/api/v1/discovered");
     }

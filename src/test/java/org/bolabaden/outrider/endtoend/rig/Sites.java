@@ -15,6 +15,11 @@ public final class Sites {
         return "https://" + site + ".example.org/";
     }
 
+    /** The label that gives a container the site's host. */
+    public static String rule(String site) {
+        return "traefik.http.routers.%1$s.rule=Host(`%1$s.example.org`)".formatted(site);
+    }
+
     /** Starts the site on the node, with TLS at all entry points. */
     public static void publish(FleetNode node, String site) {
         publish(node, site, "tls: {}");

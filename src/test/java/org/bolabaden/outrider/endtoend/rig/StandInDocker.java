@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * As much of Docker's API as Traefik and Outrider ask for. A test starts and stops containers in it, or dictates
@@ -102,6 +103,11 @@ public final class StandInDocker implements AutoCloseable {
      */
     public void run(String name, String... labels) {
         run(container(name, labels));
+    }
+
+    /** Starts the container of SITE.example.org, with those further labels. */
+    public void runSite(String site, String... labels) {
+        run(site, Stream.concat(Stream.of(Sites.rule(site)), Stream.of(labels)).toArray(String[]::new));
     }
 
     /** Returns the container that {@link #run(String, String...)} would start. */

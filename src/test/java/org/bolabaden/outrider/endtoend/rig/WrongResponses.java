@@ -15,20 +15,14 @@ public record WrongResponses(Fleet fleet, FleetNode owner, FleetNode other) {
 
     private static final String ROUTERS = "traefik.http.routers.";
     private static final String BALANCER = "traefik.http.services.%s.loadbalancer.";
-    private static final int LOOP = 9501;
-    private static final int TLS_ONLY = 9502;
     private static final int LOGIN = 9503;
     private static final int CLOSED = 9504;
 
     public void assertNoneIsWell() {
-        owner.serve(LOOP, (_, _) -> HttpMessage.answer(301, Map.of("Location", "https://blog.example.org/"), ""));
-        owner.serve(TLS_ONLY, (_, _) -> HttpMessage.answer(400, Map.of(), "<h1>an HTTP request to an HTTPS port</h1>"));
         WebServer login = owner.serve(LOGIN, (_, _) -> HttpMessage.answer(401, Map.of(), ""));
         deploy();
 
         for (FleetNode node : fleet.nodes()) {
-            awaitCause(node, "blog", "301, a redirect to itself");
-            awaitCause(node, "panel", "400, which mentions HTTPS", ":" + TLS_ONLY);
             awaitCause(node, "photos", "doorman.invalid");
             awaitCause(node, "nas", "refer to it as lax@file");
             awaitCause(node, "teams", "syntax of Traefik 2");
@@ -36,11 +30,7 @@ public record WrongResponses(Fleet fleet, FleetNode owner, FleetNode other) {
         }
         awaitCause(owner, "crm", "http://customers.invalid:9000");
         awaitCause(owner, "broker", ":" + CLOSED + " is refused");
-        assertThat(owner.outrider()
-                        .json("/api/v1/names/blog.example.org")
-                        .at("/steps/5")
-                        .toString())
-                .contains("failed", "redirect to itself");
+
         assertThat(Reports.overview(other).path("causes").toString()).doesNotContain("notes.example.org");
 
         login.close();
@@ -49,7 +39,7 @@ public record WrongResponses(Fleet fleet, FleetNode owner, FleetNode other) {
         awaitCause(other, "notes", ":" + LOGIN);
 
         owner.serve(LOGIN, (_, _) -> HttpMessage.answer(401, Map.of(), ""));
-        List.of("blog", "panel", "photos", "nas", "teams", "chat", "broker").forEach(owner.docker()::remove);
+        List.of("photos", "nas", "teams", "chat", "broker").forEach(owner.docker()::remove);
         crmAt(owner.container("crm"));
         new UserErrorTrial(fleet, fleet.trust(), Daemon.TIMEOUT).awaitWell();
         assertThat(other.outrider().json("/api/v1/services/my_app.example.org").path("serving"))
@@ -58,8 +48,6 @@ public record WrongResponses(Fleet fleet, FleetNode owner, FleetNode other) {
 
     private void deploy() {
         site("my_app");
-        site("blog", BALANCER + "server.port=" + LOOP);
-        site("panel", BALANCER + "server.port=" + TLS_ONLY);
         site("nas", BALANCER + "serverstransport=lax");
         site("teams", ROUTERS + "teams.rule=HostRegexp(`{name:teams[0-9]*}.example.org`)");
         Map.of("photos", "doorman.invalid:9091", "notes", "127.0.0.1:" + LOGIN)

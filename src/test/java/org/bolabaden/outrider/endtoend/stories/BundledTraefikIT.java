@@ -17,7 +17,7 @@ import org.bolabaden.outrider.endtoend.rig.HttpMessage;
 import org.bolabaden.outrider.endtoend.rig.Installer;
 import org.bolabaden.outrider.endtoend.rig.PluginCatalogue;
 import org.bolabaden.outrider.endtoend.rig.Source;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,20 +46,15 @@ class BundledTraefikIT {
             }
             """;
 
+    @AutoClose
     private Fleet fleet;
+
     private FleetNode node;
 
     @BeforeEach
     void oneHost(@TempDir Path directory) throws IOException {
         fleet = new Fleet(directory, 1);
         node = fleet.node(1);
-    }
-
-    @AfterEach
-    void close() {
-        if (fleet != null) {
-            fleet.close();
-        }
     }
 
     @Test
@@ -75,9 +70,8 @@ class BundledTraefikIT {
                   localPlugins: {own: {moduleName: example.org/own}}
                 """);
         node.docker()
-                .run(
+                .runSite(
                         "shop",
-                        "traefik.http.routers.shop.rule=Host(`shop.example.org`)",
                         "traefik.http.routers.shop.middlewares=listed,own,buffered",
                         "traefik.http.middlewares.listed.plugin.listed.header=X-Listed",
                         "traefik.http.middlewares.own.plugin.own.header=X-Own",

@@ -92,10 +92,10 @@ class CountedRequestsIT {
         owner.serve(
                 9402, (request, _) -> HttpMessage.answer(request.path().equals("/") ? 200 : 500, Map.of(), "faulty"));
         other.serveContainers(9403);
-        owner.docker().run("wiki", rule("wiki"), "traefik.http.services.wiki.loadbalancer.server.port=9401");
-        owner.docker().run("faulty", rule("faulty"), "traefik.http.services.faulty.loadbalancer.server.port=9402");
-        List.of("news", "shop", "docs").forEach(site -> owner.docker().run(site, rule(site)));
-        other.docker().run("shop", rule("shop"));
+        owner.docker().runSite("wiki", "traefik.http.services.wiki.loadbalancer.server.port=9401");
+        owner.docker().runSite("faulty", "traefik.http.services.faulty.loadbalancer.server.port=9402");
+        List.of("news", "docs").forEach(owner.docker()::runSite);
+        fleet.nodes().forEach(node -> node.docker().runSite("shop", "outrider.copies=pool"));
         other.docker().run(Container.inHostNetwork("pad", Map.of("outrider.http", host("pad") + ":9403")));
         // Nothing listens at 9404, so that checks fail.
         addToRegistry("""
@@ -113,10 +113,6 @@ class CountedRequestsIT {
 
     private static String host(String site) {
         return site + ".example.org";
-    }
-
-    private static String rule(String site) {
-        return "traefik.http.routers." + site + ".rule=Host(`" + host(site) + "`)";
     }
 
     @AfterAll

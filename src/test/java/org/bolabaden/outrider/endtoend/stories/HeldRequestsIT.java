@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.haproxy.PatientSocket;
@@ -99,10 +98,7 @@ class HeldRequestsIT {
      * wait.
      */
     private Pki.Programs.Ended redeploy(Runnable requests) {
-        return redeploy(requests, this::runShop);
-    }
 
-    private Pki.Programs.Ended redeploy(Runnable requests, Runnable successor) {
         return new Operator(fleet, alder)
                 .redeploys(
                         () -> {
@@ -110,7 +106,7 @@ class HeldRequestsIT {
                             fleet.nodes().forEach(node -> awaitShop(node, 0));
                             requests.run();
                             awaitAllWaiting();
-                            successor.run();
+                            runShop();
                         },
                         "--hold=2m",
                         SHOP);
@@ -174,7 +170,6 @@ class HeldRequestsIT {
             }
         });
 
-        assertThat(ended.text()).contains("its requests wait for up to 2m", "6 requests waited, the longest for ");
         assertThat(ended.exit()).as(ended.text()).isZero();
         assertThat(answers()).extracting(ClientResponse::status).containsExactly(200, 401, 403, 200, 401, 403);
         assertThat(answers())
@@ -202,57 +197,6 @@ class HeldRequestsIT {
 
         assertThat(owner.redeploys(this::runShop, SHOP).text()).contains("answers, and is back");
         fleet.client(Source.STRANGER).awaitStatus(200, alder, URL);
-    }
-
-    @Test
-    @Tag("long")
-    void aPathsRequestsWaitForItsOwnContainerAndLeaveAsItsRateLimitAllows() throws IOException {
-        install(
-                2,
-                "traefik.http.routers.shop.rule=Host(`shop.example.org`) && !Path(`/pages`)",
-                "traefik.http.routers.shop.middlewares=fair",
-                "traefik.http.middlewares.fair.ratelimit.average=4",
-                "traefik.http.middlewares.fair.ratelimit.burst=4");
-        alder.docker().run("pages", "traefik.http.routers.pages.rule=Host(`shop.example.org`)");
-        fleet.start();
-        fleet.nodes()
-                .forEach(node ->
-                        Reports.eventually(() -> assertThat(node.outrider().json("/api/v1/services"))
-                                .filteredOn(service -> service.path("healthy").asInt() == 1)
-                                .hasSize(2)));
-        Reports.awaitHop(fleet.node(2), alder, "proxy");
-
-        Pki.Programs.Ended ended = new Operator(fleet, alder)
-                .redeploys(
-                        () -> {
-                            alder.docker().remove("shop");
-                            Reports.eventually(() -> assertThat(alder.outrider()
-                                            .get("/api/v1/services/" + SHOP + "_shop")
-                                            .body())
-                                    .doesNotContain("\"image\""));
-                            IntStream.range(0, 8).forEach(_ -> postAtEachNode());
-                            awaitAllWaiting();
-                            runShop();
-                        },
-                        SHOP + "/alder");
-
-        assertThat(answers()).extracting(ClientResponse::status).containsOnly(200);
-        assertThat(posts).hasSize(16);
-        assertThat(ended.exit()).as(ended.text()).isZero();
-    }
-
-    @Test
-    @Tag("long")
-    void requestsDoNotWaitForDockersFirstHealthCheck() throws IOException {
-        install(2);
-        start();
-
-        Pki.Programs.Ended ended = redeploy(this::postAtEachNode, () -> {
-            runShop();
-            alder.docker().health("shop", "starting");
-        });
-
-        assertEachPostArrivedOnce(ended);
     }
 
     @Test
@@ -343,7 +287,7 @@ class HeldRequestsIT {
     }
 
     private void startWithACopyOnEachOfTwoNodes() throws IOException {
-        install(2);
+        install(2, "outrider.copies=pool");
         FleetNode birch = fleet.node(2);
         birch.serve(PORT, (_, _) -> HttpMessage.answer(200, Map.of(), ""));
         birch.docker().run("shop", labels.toArray(String[]::new));

@@ -23,7 +23,7 @@ import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -47,7 +47,9 @@ class LongBusyCopies {
     @TempDir
     static Path directory;
 
+    @AutoClose
     private static Fleet fleet;
+
     private static FleetNode alder;
     private static FleetNode birch;
     private static FleetNode cedar;
@@ -100,20 +102,13 @@ class LongBusyCopies {
         request(Duration.ofSeconds(4), new Load("warm", alder, 3));
     }
 
-    @AfterAll
-    static void stop() {
-        if (fleet != null) {
-            fleet.close();
-        }
-    }
-
     private static void copies(String site, String... labels) {
         SITES.run(site, List.of(alder, birch), WORKERS, PAGE, labels);
     }
 
     private static void awaitCopies(String... sites) {
         for (String site : sites) {
-            BusySites.awaitCopies(alder, site, 2);
+            Reports.awaitCopies(alder, site, 2);
         }
     }
 
@@ -172,7 +167,7 @@ class LongBusyCopies {
                 "@middlewares.login.basicauth.users=ann:{SHA}W6ph5Mm5Pz8GgiULbPgzG37mj9g=");
         SITES.run("three", fleet.nodes(), WORKERS, PAGE);
         awaitCopies("staff");
-        BusySites.awaitCopies(alder, "three", 3);
+        Reports.awaitCopies(alder, "three", 3);
 
         List<Got> got = peak(new Load("staff", alder, 1.3), new Load("three", alder, 1.3));
 
@@ -189,8 +184,8 @@ class LongBusyCopies {
         copies("apart", "outrider.copies=this-node-only");
         awaitCopies("both");
         // Each of the first requests to a new site would hold up four clients.
-        BusySites.awaitCopies(birch, "both", 2);
-        BusySites.awaitCopies(cedar, "both", 2);
+        Reports.awaitCopies(birch, "both", 2);
+        Reports.awaitCopies(cedar, "both", 2);
         Reports.eventually(
                 () -> assertThat(fleet.nodes()).map(Reports::headline).containsOnly("All is well"));
 
@@ -260,7 +255,7 @@ class LongBusyCopies {
         copies("far");
         Reports.awaitHop(alder, birch, "headers");
         awaitCopies("plain", "far");
-        BusySites.awaitCopies(cedar, "far", 2);
+        Reports.awaitCopies(cedar, "far", 2);
 
         peak(new Load("plain", alder, 1.3), new Load("far", cedar, 1.3))
                 .forEach(got -> got.isServedBy("alder", "birch"));

@@ -32,11 +32,11 @@ class LongDeadNodes {
         try (Fleet fleet = Fleet.installed(directory, 2)) {
             FleetNode owner = fleet.node(1);
             FleetNode other = fleet.node(2);
-            owner.docker().run("blog", GoneSitesIT.rule("blog"));
-            GoneSitesIT.runLedger(owner);
+            owner.docker().runSite("blog");
+            runLedger(owner);
             fleet.start();
             Reports.awaitClientsAddress(fleet, other, Sites.url("ledger"));
-            GoneSitesIT.runLedger(other);
+            runLedger(other);
             if (hop.equals("headers")) {
                 fleet.nodes().forEach(node -> node.haproxy().kill());
             }
@@ -50,7 +50,7 @@ class LongDeadNodes {
                     hop + ": visitors get 503",
                     () -> eventually(() ->
                             assertThat(other.outrider().rendered()).content().contains("blog.example.org:dead")));
-            GoneSitesIT.assertAnswersAtOnce(fleet, other, "blog");
+            OutageStories.assertAnswersAtOnce(fleet, other, "blog");
             assertThat(slowestOfTwelveSeconds(hop, stranger, other)).isLessThan(Duration.ofMillis(1_500));
             fleet.network().plug(owner.name());
             timed(hop + ": served again", served);
@@ -58,13 +58,13 @@ class LongDeadNodes {
 
             Reports.awaitHop(other, owner, hop);
             fleet.network().unplug(owner.name());
-            GoneSitesIT.assertAnswersAtOnce(fleet, other, "blog");
+            OutageStories.assertAnswersAtOnce(fleet, other, "blog");
             other.outrider().stop();
             fleet.network().plug(owner.name());
             timed(hop + ": served again without Outrider", served);
 
             other.outrider().start();
-            GoneSitesIT.assertHandsOverToAStaleNode(fleet, owner, other);
+            assertHandsOverToAStaleNode(fleet, owner, other);
         }
     }
 
@@ -88,6 +88,33 @@ class LongDeadNodes {
                 waits.get(waits.size() / 2).toMillis(),
                 waits.getLast().toMillis());
         return waits.getLast();
+    }
+
+    private static void runLedger(FleetNode node) {
+        node.docker()
+                .runSite(
+                        "ledger",
+                        "traefik.http.middlewares.one.headers.customRequestHeaders.X-Outrider-Copies=one-at-a-time",
+                        "traefik.http.routers.ledger.middlewares=one");
+    }
+
+    /**
+     * Stops the first copy while the other node cannot learn of that, and expects the second one to serve the owner's
+     * clients.
+     */
+    private static void assertHandsOverToAStaleNode(Fleet fleet, FleetNode owner, FleetNode other) {
+        FleetClient stranger = fleet.client(Source.STRANGER);
+        String url = Sites.url("ledger");
+        fleet.nodes().forEach(node -> Reports.awaitCopies(node, "ledger", 2));
+        eventually(() -> assertThat(stranger.ask(other, url).seen("node")).isEqualTo(owner.name()));
+        eventually(() -> assertThat(owner.outrider().rendered())
+                .content()
+                .containsPattern("(?s)\"ledger.example.org\":\\s+loadBalancer:((?!loadBalancer).)*url"));
+        other.outrider().stop();
+
+        owner.docker().stop("ledger");
+
+        eventually(() -> assertThat(stranger.ask(owner, url).seen("node")).isEqualTo(other.name()));
     }
 
     private static void timed(String what, Runnable wait) {

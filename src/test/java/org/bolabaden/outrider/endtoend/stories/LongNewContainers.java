@@ -60,7 +60,7 @@ class LongNewContainers {
     }
 
     private static void run(FleetNode node, String name) {
-        node.docker().run(name, "traefik.http.routers.%1$s.rule=Host(`%1$s.example.org`)".formatted(name));
+        node.docker().runSite(name);
     }
 
     /** Returns the time from the first node's first page to the last node's. */

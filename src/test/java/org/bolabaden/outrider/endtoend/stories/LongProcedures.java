@@ -278,7 +278,7 @@ class LongProcedures {
         node.docker()
                 .run(
                         site,
-                        Stream.concat(Stream.of(GoneSitesIT.rule(site), "outrider.copies=pool"), Stream.of(labels))
+                        Stream.concat(Stream.of(Sites.rule(site), "outrider.copies=pool"), Stream.of(labels))
                                 .toArray(String[]::new));
     }
 

@@ -35,7 +35,7 @@ class LongReloads {
         List<OpenSessions> sessions = new ArrayList<>();
         try (Fleet fleet = Fleet.installed(directory, 2)) {
             FleetNode node = fleet.node(2);
-            fleet.node(1).docker().run("chat", "traefik.http.routers.chat.rule=Host(`chat.example.org`)");
+            fleet.node(1).docker().runSite("chat");
             fleet.start();
             Reports.awaitHop(node, fleet.node(1), "proxy");
             Reports.awaitClientsAddress(fleet, node, Sites.url("chat"));

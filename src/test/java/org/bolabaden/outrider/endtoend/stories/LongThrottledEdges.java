@@ -127,7 +127,7 @@ class LongThrottledEdges {
     /** Each application has a name of the fleet and one of its node, and each fourth has a login. */
     private static void run(FleetNode node, int number) {
         String name = "app" + number;
-        List<String> labels = new ArrayList<>();
+        List<String> labels = new ArrayList<>(List.of("outrider.copies=pool"));
         labels.add("traefik.http.routers.%1$s.rule=Host(`%1$s.example.org`) || Host(`%1$s.%2$s.example.org`)"
                 .formatted(name, node.name()));
         if (number % 4 == 3) {

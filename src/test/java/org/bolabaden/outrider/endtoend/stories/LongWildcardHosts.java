@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@link WildcardHostsIT} leaves out, since it needs a fleet of its own. */
+/** The certificate of a pattern of hosts. The oracle judges how patterns are routed. */
 class LongWildcardHosts {
     private static final String ENTRY = "http: {'*.apps.example.org': {}}\n";
 

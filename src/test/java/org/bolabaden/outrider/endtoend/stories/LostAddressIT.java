@@ -21,7 +21,7 @@ class LostAddressIT {
     void theNodeNamesItsLostAddressAndSendsNobodyToDocker(@TempDir Path directory) throws IOException {
         try (Fleet fleet = Fleet.installed(directory, 2)) {
             FleetNode alder = fleet.node(1);
-            Stream.of("wiki", "blog").forEach(site -> alder.docker().run(site, GoneSitesIT.rule(site)));
+            Stream.of("wiki", "blog").forEach(site -> alder.docker().runSite(site));
             fleet.start();
             Reports.awaitClientsAddress(fleet, fleet.node(2), Sites.url("wiki"));
             String address = alder.privateAddress() + "/24 dev eth0";

@@ -23,7 +23,7 @@ import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
 import org.bolabaden.outrider.endtoend.rig.SteadyClients;
 import org.bolabaden.outrider.support.files.DirectoryListing;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -45,7 +45,9 @@ class MembersIT {
     @TempDir
     static Path directory;
 
+    @AutoClose
     private static Fleet fleet;
+
     private static FleetNode alder;
     private static FleetNode birch;
     private static Path imports;
@@ -73,18 +75,10 @@ class MembersIT {
         awaitServedByBoth();
     }
 
-    @AfterAll
-    static void stop() {
-        if (fleet != null) {
-            fleet.close();
-        }
-    }
-
     private static void runSite(FleetNode node, String site, String allowed) {
         node.docker()
-                .run(
+                .runSite(
                         site,
-                        GoneSitesIT.rule(site),
                         "traefik.http.routers.%1$s.middlewares=%1$s".formatted(site),
                         "traefik.http.middlewares.%s.ipallowlist.sourcerange=%s".formatted(site, allowed));
     }
@@ -166,27 +160,12 @@ class MembersIT {
         }
     }
 
-    @Test
-    @Order(2)
-    void aHalfSavedNodeListIsHeldAndNoClientNotices() {
-        try (SteadyClients clients = clients()) {
-            birch.installed().registry().edit(_ -> cutShort());
-            awaitCause(birch, "a change that removes most nodes needs confirmation", "it lacks 1 of 2 nodes (birch)");
-            clients.awaitRounds(5);
-            assertThat(alder.installed().registry().text()).isEqualTo(whole);
-
-            birch.installed().registry().edit(_ -> whole + "# whole again\n");
-            eventually(() -> assertThat(alder.installed().registry().text()).endsWith("# whole again\n"));
-            assertThat(clients.failures()).isEmpty();
-        }
-    }
-
     private static String cutShort() {
         return whole.substring(0, whole.indexOf("  birch:"));
     }
 
     @Test
-    @Order(3)
+    @Order(2)
     void aCorrectionTravelsAsFarAsAnErrorThatWasForcedThrough() {
         birch.installed().registry().edit(_ -> cutShort());
         birch.outrider().run("render", "--allow-shrink");
@@ -199,7 +178,7 @@ class MembersIT {
     }
 
     @Test
-    @Order(4)
+    @Order(3)
     void aRemovedNodeThatBootsAgainGetsNothingAndLetsNoStrangerIn() throws IOException {
         birch.outrider().kill();
         int logged = alder.outrider().log().length();
@@ -244,7 +223,7 @@ class MembersIT {
     }
 
     @Test
-    @Order(5)
+    @Order(4)
     void aRemovedNodeThatIsAddedAgainIsBack() {
         assertThat(alder.outrider()
                         .run("node", "enter", "birch", birch.privateAddress())
@@ -258,7 +237,7 @@ class MembersIT {
     }
 
     @Test
-    @Order(6)
+    @Order(5)
     void aCommandAsksAnotherMachineOnlyWhenItIsToldTo() throws Exception {
         String listen = birch.privateAddress() + ":" + NodeOutrider.API_PORT;
         Path copy = Files.createDirectory(directory.resolve("copy-of-birch"));

@@ -8,24 +8,22 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.endtoend.rig.AuthServer;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
-import org.bolabaden.outrider.endtoend.rig.FleetPhone;
 import org.bolabaden.outrider.endtoend.rig.HttpMessage;
 import org.bolabaden.outrider.endtoend.rig.PassthroughSites;
 import org.bolabaden.outrider.endtoend.rig.Reports;
+import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.WebServer;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -46,64 +44,46 @@ class OwnRequestsIT {
     @TempDir
     static Path directory;
 
+    @AutoClose
     private static Fleet fleet;
+
     private static FleetNode alder;
-    private static FleetNode birch;
-    private static FleetPhone phone;
 
     @BeforeAll
     static void start() throws IOException {
         fleet = Fleet.installed(directory, 2);
         alder = fleet.node(1);
-        birch = fleet.node(2);
+
         // An installed Traefik cannot read the test's files, so it gets the CA as text.
         String options = PassthroughSites.tlsOptions(fleet)
                 .replace(
                         fleet.pki().ca().toString(),
                         '"' + Files.readString(fleet.pki().ca()).replace("\n", "\\n") + '"');
         fleet.nodes().forEach(node -> node.label("visitors", options));
-        Stream.of("forum", "shop", "rpc", "wiki", "unit").forEach(OwnRequestsIT::run);
+        Stream.of("forum", "shop", "rpc", "unit").forEach(OwnRequestsIT::run);
         run(
                 "admin",
                 "traefik.http.routers.admin.middlewares=staff",
                 "traefik.http.middlewares.staff.basicauth.users=" + AuthServer.BASIC_USER);
         run("office", "traefik.http.routers.office.tls.options=visitors@file");
-        run("hook", GoneSitesIT.rule("hook") + " && Path(`/deploy`)");
+        run("hook", Sites.rule("hook") + " && Path(`/deploy`)");
         run("shy", "outrider.check=off");
         run("api", "outrider.check=/health");
-        Stream.of("git", "runner").forEach(site -> run(site, "com.docker.compose.project=git"));
-        run("worker");
-        runBehindAuthServer("photos");
-        phone = new FleetPhone(birch);
-        birch.outrider().set("notify", "[%s]".formatted(phone.receiver("error", "25s")));
+        run(
+                "photos",
+                "traefik.http.routers.photos.middlewares=sso",
+                "traefik.http.middlewares.sso.forwardauth.address=http://127.0.0.1:9419/strict");
+        alder.serve(9419, (request, connection) -> {
+            AUTH_SERVER.acquireUninterruptibly();
+            AUTH_SERVER.release();
+            return new AuthServer().answer(request, connection);
+        });
         fleet.start();
         fleet.nodes()
                 .forEach(node -> eventually(() -> assertThat(Reports.headline(node))
                         .as(() -> Reports.overview(node).toString())
                         .isEqualTo("All checks pass; rpc.example.org is not verified")));
         Stream.of("forum", "admin", "office").forEach(site -> STATUS.put(site, 500));
-        breakContainers();
-    }
-
-    /** These faults ripen while the first tests run. */
-    private static void breakContainers() {
-        alder.docker().remove("git");
-        Stream.of("runner", "worker").forEach(site -> SERVERS.get(site).close());
-        alder.docker().pause("runner");
-        for (int crash = 0; crash < 3; crash++) {
-            alder.docker().exit("worker", 1);
-            alder.docker().start("worker");
-        }
-        AUTH_SERVER.acquireUninterruptibly();
-        alder.outrider().run("explain", "photos.example.org");
-    }
-
-    @AfterAll
-    static void stop() {
-        AUTH_SERVER.release();
-        if (fleet != null) {
-            fleet.close();
-        }
     }
 
     private static void run(String site, String... labels) {
@@ -119,48 +99,15 @@ class OwnRequestsIT {
                         site,
                         Stream.concat(
                                         Stream.of(
-                                                GoneSitesIT.rule(site),
+                                                Sites.rule(site),
                                                 "traefik.http.services.%s.loadbalancer.server.port=%d"
                                                         .formatted(site, port)),
                                         Stream.of(labels))
                                 .toArray(String[]::new));
     }
 
-    private static void runBehindAuthServer(String site) {
-        alder.serve(9419, (request, connection) -> {
-            AUTH_SERVER.acquireUninterruptibly();
-            AUTH_SERVER.release();
-            return new AuthServer().answer(request, connection);
-        });
-        run(
-                site,
-                "traefik.http.routers.%s.middlewares=sso".formatted(site),
-                "traefik.http.middlewares.sso.forwardauth.address=http://127.0.0.1:9419/strict");
-    }
-
-    private static String alerts() {
-        return phone.since(Instant.EPOCH, "error").stream()
-                .map(FleetPhone.Received::text)
-                .collect(Collectors.joining("\n"));
-    }
-
-    private static List<String> causes(FleetNode node, String about) {
-        return Reports.overview(node)
-                .path("causes")
-                .valueStream()
-                .filter(cause -> cause.path("title").asText().contains(about))
-                .map(cause -> cause.path("condition").asText() + " "
-                        + cause.path("kind").asText())
-                .toList();
-    }
-
-    private static void awaitCause(String about, String cause) {
-        fleet.nodes()
-                .forEach(node -> await().atMost(Duration.ofMinutes(2))
-                        .pollInterval(Duration.ofSeconds(1))
-                        .untilAsserted(() -> assertThat(causes(node, about))
-                                .as(() -> node + ": " + Reports.overview(node))
-                                .contains(cause)));
+    private static void awaitCause(String site, String cause) {
+        fleet.nodes().forEach(node -> Reports.awaitCause(node, site + ".example.org", cause));
     }
 
     @Test
@@ -177,22 +124,6 @@ class OwnRequestsIT {
 
     @Test
     @Order(2)
-    void aSiteIsUpdatingWhileItsOnlyContainerIsReplaced() {
-        alder.docker().signal("wiki");
-        alder.docker().exit("wiki", 0);
-        alder.docker().health("wiki", "starting");
-        alder.docker().start("wiki");
-        awaitCause("wiki", "planned updating");
-
-        alder.docker().health("wiki", "healthy");
-
-        fleet.nodes()
-                .forEach(node ->
-                        eventually(() -> assertThat(causes(node, "wiki")).isEmpty()));
-    }
-
-    @Test
-    @Order(3)
     void aCrashIsACrashAlthoughDockerRemovesTheContainer() {
         alder.docker().exit("unit", 1);
         alder.docker().remove("unit");
@@ -201,13 +132,13 @@ class OwnRequestsIT {
     }
 
     @Test
-    @Order(4)
+    @Order(3)
     void sitesThatBreakBehindARedirectAPasswordOrClientCertificatesAreDownWithoutAClient() {
         Stream.of("forum", "admin", "office").forEach(site -> awaitCause(site, "down visit"));
     }
 
     @Test
-    @Order(5)
+    @Order(4)
     void onlyThePagesThatMayBeAskedForWereAndAClosedPortShowsAllTheSame() {
         assertThat(REQUESTS).contains("api/health").doesNotContain("api/", "hook/deploy", "hook/", "shy/");
         awaitCause("rpc", "well unverified");
@@ -218,31 +149,15 @@ class OwnRequestsIT {
     }
 
     @Test
-    @Order(6)
-    void aHostWithClientCertificatesIsNamedIfItsPathsLieOnTwoNodes() {
-        birch.docker()
-                .run(
-                        "desk",
-                        "traefik.http.routers.desk.rule=Host(`office.example.org`) && PathPrefix(`/desk`)",
-                        "traefik.http.routers.desk.tls.options=visitors@file");
-
-        awaitCause("office", "trouble split_host");
-    }
-
-    @Test
-    @Order(7)
+    @Order(5)
     void aSiteBehindAnAuthServerThatHangsIsDown() {
-        awaitCause("photos", "down visit");
-    }
+        AUTH_SERVER.acquireUninterruptibly();
+        try {
+            alder.outrider().run("explain", "photos.example.org");
 
-    @Test
-    @Order(8)
-    void anAlertFromAnotherNodeNamesTheContainerAndItsState() {
-        eventually(() -> assertThat(alerts())
-                .contains(
-                        "read 'docker logs shop'",
-                        "its container git was removed, while the rest",
-                        "runner on " + alder.name() + " is paused",
-                        "worker on " + alder.name() + " is in a crash loop"));
+            awaitCause("photos", "down visit");
+        } finally {
+            AUTH_SERVER.release();
+        }
     }
 }

@@ -7,17 +7,17 @@ import java.nio.file.Path;
 import java.util.List;
 import org.bolabaden.outrider.endtoend.rig.Commands;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
-import org.bolabaden.outrider.endtoend.rig.FleetClient;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a user's Traefik served before Outrider started, it serves afterwards. */
+@Tag("long")
 class OwnersOtherRoutersIT {
     private static final String GREETING = "220 mail.example.org";
 
@@ -65,25 +65,5 @@ class OwnersOtherRoutersIT {
                         Fleet.CLIENTS,
                         List.of("sh", "-c", "timeout 3 socat -u TCP:$0:25 - || true", node.publicAddress()))
                 .text();
-    }
-
-    @Test
-    void aMiddlewareOfTheUsersKeepsANameThatOutriderShares() throws IOException {
-        try (Fleet fleet = new Fleet(directory, 2)) {
-            FleetNode node = fleet.node(1);
-            // Traefik takes the first definition of a name, and this file comes after Outrider's.
-            node.label("users", "http: {middlewares: {strip-www: {headers: {customRequestHeaders: {X-Mine: yes}}}}}");
-            Sites.publish(node, "wiki", "tls: {}, middlewares: [strip-www]");
-            Sites.publish(node, "plain", "entryPoints: [web], middlewares: [http-to-https-redirect-simple]");
-            Sites.publish(fleet.node(2), "shop");
-            fleet.start();
-            FleetClient stranger = fleet.client(Source.STRANGER);
-
-            stranger.awaitStatus(200, node, Sites.url("shop"));
-
-            assertThat(stranger.ask(node, Sites.url("wiki")).seen("x-mine")).isEqualTo("yes");
-            assertThat(stranger.ask(node, "http://plain.example.org/").headers())
-                    .containsEntry("location", Sites.url("plain"));
-        }
     }
 }

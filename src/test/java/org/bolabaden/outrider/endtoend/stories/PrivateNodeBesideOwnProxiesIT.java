@@ -12,7 +12,7 @@ import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.NodeHaproxy;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,7 +28,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PrivateNodeBesideOwnProxiesIT {
     private static final int HAPROXY_PORT = 8081;
 
+    @AutoClose
     private static Fleet fleet;
+
     private static FleetNode birch;
     private static FleetNode cedar;
     private static FleetClient stranger;
@@ -68,13 +70,6 @@ class PrivateNodeBesideOwnProxiesIT {
                         "templates",
                         "[{input: 'builtin:traefik-http', output: %s}, {input: 'builtin:haproxy-http', output: %s}]"
                                 .formatted(node.outrider().rendered(), haproxy.rendered()));
-    }
-
-    @AfterAll
-    static void stop() {
-        if (fleet != null) {
-            fleet.close();
-        }
     }
 
     private static ClientRequest atHaproxy(String host) {

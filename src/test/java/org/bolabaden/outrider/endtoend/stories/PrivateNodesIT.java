@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.endtoend.rig.AuthServer;
 import org.bolabaden.outrider.endtoend.rig.ClientRequest;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
@@ -15,11 +16,11 @@ import org.bolabaden.outrider.endtoend.rig.PassthroughSites;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
-import org.junit.jupiter.api.AfterAll;
+import org.bolabaden.outrider.support.observe.GuardsOrWrites;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,10 +28,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** alder stands at home without a public address, and has joined the public nodes birch and cedar. */
-@Tag("long")
+@GuardsOrWrites
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PrivateNodesIT {
+    private static final String POOL = "outrider.copies=pool";
+
+    @AutoClose
     private static Fleet fleet;
+
     private static FleetNode alder;
     private static FleetNode birch;
     private static FleetNode cedar;
@@ -59,13 +64,13 @@ class PrivateNodesIT {
     }
 
     private static void runSites() {
-        alder.docker().run("photos", rule("photos", "Host(`photos.example.org`)"));
-        alder.docker().run("blog", rule("blog", "Host(`blog.example.org`)"), "outrider.public=true");
-        alder.docker().run("previews", rule("previews", "HostRegexp(`^.+[.]apps[.]example[.]org$`)"));
+        alder.docker().runSite("photos");
+        alder.docker().runSite("blog", "outrider.public=true");
+        alder.docker().run("previews", "traefik.http.routers.previews.rule=HostRegexp(`^.+[.]apps[.]example[.]org$`)");
         alder.docker()
                 .run(
                         "nas",
-                        rule("nas", "Host(`nas.home.arpa`)"),
+                        "traefik.http.routers.nas.rule=Host(`nas.home.arpa`)",
                         "traefik.http.routers.nas.entrypoints=web",
                         "outrider.public=true");
         alder.docker()
@@ -82,26 +87,15 @@ class PrivateNodesIT {
                         "traefik.tcp.routers.mail.tls=true",
                         "outrider.public=true");
         alder.docker()
-                .run(
+                .runSite(
                         "board",
-                        rule("board", "Host(`board.example.org`)"),
+                        POOL,
                         "traefik.http.routers.board.middlewares=staff",
                         "traefik.http.middlewares.staff.basicauth.users=" + AuthServer.BASIC_USER);
-        cedar.docker().run("board", rule("board", "Host(`board.example.org`)"));
-        cedar.docker().run("shop", rule("shop", "Host(`shop.example.org`)"));
+        cedar.docker().runSite("board", POOL);
+        cedar.docker().runSite("shop");
         for (FleetNode node : List.of(alder, cedar)) {
-            node.docker().run("wiki", rule("wiki", "Host(`wiki.example.org`)"));
-        }
-    }
-
-    private static String rule(String router, String rule) {
-        return "traefik.http.routers." + router + ".rule=" + rule;
-    }
-
-    @AfterAll
-    static void stop() {
-        if (fleet != null) {
-            fleet.close();
+            node.docker().runSite("wiki", POOL);
         }
     }
 
@@ -171,24 +165,15 @@ class PrivateNodesIT {
             assertThat(office.ask(node, board.loggedIn()).seen("node")).isEqualTo(alder.name());
             assertThat(stranger.ask(node, board.loggedIn()).status()).isEqualTo(403);
         }
-        Reports.eventually(() -> assertThat(cedar.outrider().run("lint").text())
-                .contains("the copy of board.example.org on cedar is closed", "nodes: [cedar]"));
+        Reports.awaitCause(cedar, "board.example.org", "trouble guards");
 
         cedar.docker().remove("board");
     }
 
     @Test
-    void theCommandsNameThePrivateSitesAndTheLines() {
-        Reports.eventually(() -> assertThat(birch.outrider().run("status").text())
-                .contains(
-                        "All is well",
-                        "photos.example.org",
-                        "listed.example.org",
-                        "bare.example.org",
-                        "vault.example.org",
-                        "'public: true'",
-                        "'outrider.public: true'"));
-        assertThat(birch.outrider().run("explain", "photos.example.org").text()).contains("only from private clients");
+    void theStatusNamesThePrivateSitesWithoutCallingThemAFault() {
+        Stream.of("photos", "listed", "bare", "vault")
+                .forEach(site -> Reports.awaitCause(birch, site + ".example.org", "well closed_by_default"));
     }
 
     @Test

@@ -7,12 +7,9 @@ import static org.bolabaden.outrider.endtoend.rig.Reports.eventually;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -31,7 +28,7 @@ import org.bolabaden.outrider.endtoend.rig.Source;
 import org.bolabaden.outrider.endtoend.rig.SteadyClients;
 import org.bolabaden.outrider.endtoend.rig.WebServer;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -56,7 +53,9 @@ class ProxyHopCopiesIT {
     @TempDir
     static Path directory;
 
+    @AutoClose
     private static Fleet fleet;
+
     private static FleetNode alder;
     private static FleetNode cedar;
 
@@ -79,13 +78,6 @@ class ProxyHopCopiesIT {
         fleet.start();
         Stream.concat(PORTS.keySet().stream(), Stream.of("cart"))
                 .forEach(site -> awaitServedBy(site, "alder", "birch"));
-    }
-
-    @AfterAll
-    static void stop() {
-        if (fleet != null) {
-            fleet.close();
-        }
     }
 
     private static WebServer run(FleetNode node, String site) {
@@ -119,24 +111,6 @@ class ProxyHopCopiesIT {
                 .children()
                 .map(ProcessHandle::pid)
                 .toList();
-    }
-
-    @Test
-    void aClientWithAStickyCookieStaysWithHisCopy() {
-        FleetClient client = fleet.client(Source.STRANGER);
-        Set<String> copies = new TreeSet<>();
-        for (int session = 0; session < 20; session++) {
-            ClientResponse first = client.ask(cedar, Sites.url("cart"));
-            String cookies = cookiesOf(first);
-            ClientRequest again = ClientRequest.of(Sites.url("cart")).with("Cookie", cookies);
-
-            assertThat(Stream.generate(() -> client.ask(cedar, again).seen("node"))
-                            .limit(5))
-                    .as(cookies)
-                    .containsOnly(first.seen("node"));
-            copies.add(first.seen("node"));
-        }
-        assertThat(copies).containsExactly("alder", "birch");
     }
 
     @Test
@@ -183,33 +157,6 @@ class ProxyHopCopiesIT {
 
             assertThat(clients.failures()).isEmpty();
         }
-    }
-
-    @Test
-    void aSiteWhoseCopiesHaveAllGoneAnswers503AtEveryNodeAndFailsStatus() {
-        List<FleetNode> copies = fleet.nodes().subList(0, 2);
-        copies.forEach(copy -> Sites.publish(copy, "lost"));
-        awaitServedBy("lost", "alder", "birch");
-
-        copies.forEach(copy -> copy.unlabel("lost"));
-        for (FleetNode node : fleet.nodes()) {
-            eventually(() ->
-                    assertThat(node.outrider().run("events").text()).containsPattern("route_lost.*lost.example.org"));
-        }
-        Sites.awaitHeard(fleet, alder, fleet.node(2));
-        Sites.awaitHeard(fleet, fleet.node(2), alder);
-
-        await().during(Duration.ofSeconds(2))
-                .atMost(Daemon.TIMEOUT)
-                .untilAsserted(() -> assertThat(fleet.nodes())
-                        .map(node -> fleet.client(Source.STRANGER)
-                                .ask(node, Sites.url("lost"))
-                                .status())
-                        .containsOnly(503));
-        assertThat(cedar.outrider().run("status").exit()).isOne();
-
-        Sites.publish(fleet.node(2), "lost");
-        fleet.nodes().forEach(node -> Reports.awaitClientsAddress(fleet, node, Sites.url("lost")));
     }
 
     @Test

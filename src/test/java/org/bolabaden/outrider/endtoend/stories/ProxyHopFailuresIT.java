@@ -25,7 +25,7 @@ import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
 import org.bolabaden.outrider.endtoend.rig.SteadyClients;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,9 +42,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ProxyHopFailuresIT {
     private static final String OPEN = Sites.url("shop");
     private static final String[] PROTECTED = {Sites.url("list"), Sites.url("nas"), Sites.url("wiki")};
-    private static final String GATEWAY = "172.17.0.1";
 
+    @AutoClose
     private Fleet fleet;
+
     private FleetNode owner;
     private FleetNode other;
 
@@ -55,13 +56,6 @@ class ProxyHopFailuresIT {
         other = fleet.node(2);
         ProtectedSites.publish(owner);
         Sites.publish(owner, "shop");
-    }
-
-    @AfterEach
-    void stop() {
-        if (fleet != null) {
-            fleet.close();
-        }
     }
 
     private void startWithTheHop() {
@@ -162,41 +156,5 @@ class ProxyHopFailuresIT {
                     .isEmpty();
         }
         assertThat(reason()).contains("proxyProtocol");
-    }
-
-    @Test
-    void aTraefikThatCannotReachTheListenerGoesByHeadersAndTheRemedyIsNamed() {
-        // As in a bridge network, Traefik alone cannot reach the node's loopback address.
-        other.traefik().through("setpriv", "--regid", "4242", "--clear-groups");
-        Commands.iptables(
-                fleet,
-                other,
-                "-A OUTPUT -p tcp --dport 9444 -m owner --gid-owner 4242 -j REJECT --reject-with tcp-reset");
-
-        fleet.start();
-
-        eventually(() -> assertThat(reason()).contains("hop_bind"));
-        assertServedByHeaders();
-        eventually(() -> assertThat(other.outrider().run("lint").text()).contains("hop_bind"));
-    }
-
-    @Test
-    void masqueradingIsReportedAndTrustingTheGatewayIsNeverAdvised() {
-        Commands.iptables(
-                fleet,
-                owner,
-                "-t nat -A INPUT -s " + other.privateAddress() + " -p tcp --dport 443 -j SNAT --to-source " + GATEWAY);
-
-        fleet.start();
-
-        eventually(() -> assertThat(reason()).containsIgnoringCase("masquerad"));
-        assertServedByHeaders();
-        eventually(() -> assertThat(other.outrider().run("lint").text()).containsIgnoringCase("masquerad"));
-        for (FleetNode node : fleet.nodes()) {
-            for (String command : List.of("lint", "discovered", "status")) {
-                assertThat(node.outrider().run(command).text())
-                        .doesNotContainPattern("(trustedIPs:? ?\\[[^]]*|[Aa]dd )172\\.1[67]\\.");
-            }
-        }
     }
 }

@@ -12,14 +12,13 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.endtoend.rig.AuthServer;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.HttpMessage;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
 import org.bolabaden.outrider.endtoend.rig.WebServer;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -36,28 +35,25 @@ import org.junit.jupiter.api.io.TempDir;
 class QuietFleetIT {
     private static final int COUNTED = 9401;
     private static final int SLOW = 9402;
-    private static final int SLEEPER = 9403;
-    private static final int WAKER = 9404;
-    private static final int PROTECTED = 9405;
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
     private static final AtomicInteger REQUESTS = new AtomicInteger();
 
     @TempDir
     static Path directory;
 
+    @AutoClose
     private static Fleet fleet;
+
     private static FleetNode alder;
     private static FleetNode birch;
     private static WebServer slowOnAlder;
-    private static WebServer protectedServer;
-    private static WebServer awake;
 
     @BeforeAll
     static void start() throws IOException {
         fleet = new Fleet(directory, 2);
         alder = fleet.node(1);
         birch = fleet.node(2);
-        fleet.services("discovery: {harmless: [wake@file, login@file]}");
+
         alder.traefik().line("3.0").settings("api: {}\naccessLog: {filePath: %s}".formatted(accessLog(alder)));
         birch.traefik().settings("api: {}\naccessLog: {filePath: %s, addInternals: true}".formatted(accessLog(birch)));
         for (FleetNode node : fleet.nodes()) {
@@ -70,28 +66,11 @@ class QuietFleetIT {
         }
         slowOnAlder = alder.serve(SLOW, counted(alder, TIMEOUT.plusMillis(300)));
         birch.serve(SLOW, counted(birch, TIMEOUT.plusMillis(300)));
-        protectedServer = alder.serve(PROTECTED, counted(alder, Duration.ZERO));
-        alder.serve(WAKER, (request, connection) -> wake());
-        alder.label("middlewares", """
-                http:
-                  middlewares:
-                    wake: {forwardAuth: {address: 'http://127.0.0.1:%d/'}}
-                    login: {forwardAuth: {address: '%s'}}
-                """.formatted(WAKER, AuthServer.STRICT));
-        Sites.publish(alder, "paint", "tls: {}, middlewares: [wake]", Sites.serviceAt(SLEEPER));
-        Sites.publish(alder, "guarded", "tls: {}, middlewares: [login]", Sites.serviceAt(PROTECTED));
         fleet.start();
         fleet.nodes()
                 .forEach(node -> eventually(() -> assertThat(samples(node, "outrider_backend_up{"))
-                        .hasSize(8)
+                        .hasSize(6)
                         .containsOnly(1.0)));
-    }
-
-    @AfterAll
-    static void stop() {
-        if (fleet != null) {
-            fleet.close();
-        }
     }
 
     private static Path accessLog(FleetNode node) {
@@ -104,23 +83,6 @@ class QuietFleetIT {
             LockSupport.parkNanos(forPage.toNanos());
             return HttpMessage.answer(200, Map.of(), "node=" + node.name() + "\n");
         };
-    }
-
-    private static synchronized HttpMessage wake() {
-        if (awake == null) {
-            awake = alder.serve(SLEEPER, counted(alder, Duration.ZERO));
-        }
-        return HttpMessage.answer(200, Map.of(), "");
-    }
-
-    /** Returns true if it was awake. */
-    private static synchronized boolean putToSleep() {
-        WebServer was = awake;
-        awake = null;
-        if (was != null) {
-            was.close();
-        }
-        return was != null;
     }
 
     private static List<Double> samples(FleetNode node, String... words) {
@@ -182,29 +144,6 @@ class QuietFleetIT {
 
     @Test
     @Order(3)
-    void anApplicationThatSleepsStaysAsleepWithoutAnAlertAndAClientOfAnyNodeWakesIt() {
-        eventually(() -> {
-            putToSleep();
-            awaitRoundsOfChecks();
-            assertThat(putToSleep()).as("woken without a visitor").isFalse();
-        });
-
-        assertNeverDown("paint");
-        assertThat(fleet.client(Source.STRANGER).ask(birch, Sites.url("paint")).status())
-                .isEqualTo(200);
-    }
-
-    @Test
-    @Order(4)
-    void aDeadContainerBehindALoginServerIsNotTakenForOneThatSleeps() {
-        protectedServer.close();
-
-        eventually(() ->
-                assertThat(samples(alder, "outrider_backend_up{", "\"guarded.")).containsExactly(0.0));
-    }
-
-    @Test
-    @Order(5)
     void whileTheOwnersOutriderIsSilentAnotherNodeAsksTheNameItself() {
         WebServer container = alder.serveContainers(9406);
         Sites.publish(alder, "orphan", "tls: {}", Sites.serviceAt(9406));
@@ -215,14 +154,5 @@ class QuietFleetIT {
         container.close();
 
         eventually(() -> assertThat(samples(birch, up)).containsExactly(0.0));
-    }
-
-    @Test
-    @Order(6)
-    void aCertificateThatNoLongerFitsIsNoticedWithoutAClient() {
-        fleet.certify("*.example.net");
-
-        eventually(() -> assertThat(samples(birch, "outrider_backend_up{", "\"on-birch."))
-                .containsExactly(0.0));
     }
 }

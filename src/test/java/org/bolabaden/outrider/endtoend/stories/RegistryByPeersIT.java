@@ -17,7 +17,7 @@ import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,6 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Each node has a services.yaml of its own, and distribution.yaml says {@code method: peers}. */
 @Tag("long")
 class RegistryByPeersIT {
+
+    @AutoClose
     private Fleet fleet;
 
     @BeforeEach
@@ -40,13 +42,6 @@ class RegistryByPeersIT {
                     .set("traefik", "{https_entrypoint: websecure}");
         }
         fleet.start();
-    }
-
-    @AfterEach
-    void stop() {
-        if (fleet != null) {
-            fleet.close();
-        }
     }
 
     private String service(String site) {

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.endtoend.rig.Installer;
 import org.bolabaden.outrider.endtoend.rig.Operator;
 import org.bolabaden.outrider.endtoend.rig.YamlFile;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,20 +33,16 @@ class SentinelPasswordIT {
 
     private final Installer installer = new Installer().with("--profiles=edge redis");
     private String password = installer.redisPassword();
+
+    @AutoClose
     private Fleet fleet;
+
     private FleetNode first;
 
     @BeforeEach
     void install(@TempDir Path directory) throws IOException {
         fleet = new Fleet(directory, 3).install(installer);
         first = fleet.node(1);
-    }
-
-    @AfterEach
-    void down() {
-        if (fleet != null) {
-            fleet.close();
-        }
     }
 
     @Test

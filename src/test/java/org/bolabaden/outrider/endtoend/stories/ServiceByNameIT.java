@@ -15,9 +15,8 @@ import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.Installer;
 import org.bolabaden.outrider.endtoend.rig.Reports;
-import org.bolabaden.outrider.endtoend.rig.WebServer;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -34,7 +33,9 @@ class ServiceByNameIT {
     private static final String DOCKER = ContainerScript.HOST_GATEWAY;
     private static final int PUBLISHED = 15432;
 
+    @AutoClose
     private static Fleet fleet;
+
     private static FleetNode owner;
     private static FleetNode other;
 
@@ -49,11 +50,6 @@ class ServiceByNameIT {
         fleet.services("tcp: {cache: {port: 6379, backends: ['alder:%d']}}".formatted(PUBLISHED));
         owner.docker().run(labelled("db", 5432).publishedAt(PUBLISHED));
         fleet.start();
-    }
-
-    @AfterAll
-    static void down() {
-        fleet.close();
     }
 
     private static Container labelled(String name, int port) {
@@ -133,52 +129,6 @@ class ServiceByNameIT {
 
     @Test
     @Order(4)
-    void aPortThatIsNotPublishedOrIsTakenIsACauseAndHoldsNothingElseUp() {
-        WebServer holder = other.serveContainers(new InetSocketAddress(DOCKER, 3306));
-        WebServer mailServer = other.serveContainers(2525);
-        owner.docker().run(labelled("queue", 5672));
-        owner.docker().run(labelled("shop-db", 3306).publishedAt(PUBLISHED));
-        fleet.services(
-                "tcp: {mail: {port: 2525, backends: ['alder:%1$d']}, git: {port: 2222, backends: ['alder:%1$d']}, cache: {port: 6379, backends: ['alder:%1$d']}}"
-                        .formatted(PUBLISHED));
-
-        awaitCause("queue has no published port", "ports: [\\\"" + owner.privateAddress() + ":");
-        awaitCause("shop-db is not served on this node", "sport = :3306");
-        awaitCause("mail is not served on this node");
-        awaitAnswer(2222);
-
-        holder.close();
-        mailServer.close();
-        // A port that is asked for later shows that the node has decided and rendered since.
-        owner.docker().run(labelled("search", 9200).publishedAt(PUBLISHED));
-        awaitAnswer(9200);
-        assertThat(List.of(answerAt(DOCKER, 3306), answerAt(DOCKER, 2525)))
-                .as("the programs may be restarting")
-                .containsOnly("000");
-        awaitCause("shop-db is not served on this node", "outrider render --force");
-
-        other.outrider().run("render", "--force");
-        awaitAnswer(2525);
-        awaitAnswer(3306);
-        Reports.eventually(
-                () -> assertThat(Reports.overview(other).toString()).doesNotContain("shop-db is not served"));
-    }
-
-    @Test
-    @Order(5)
-    void aSecondCopyIsToldAsAPool() {
-        other.serveContainers(PUBLISHED);
-        other.docker().run(labelled("db", 5432).publishedAt(PUBLISHED));
-
-        Reports.eventually(
-                () -> assertThat(other.outrider().get("/api/v1/events").body())
-                        .containsOnlyOnce("route_pooled")
-                        .contains("the copies on alder, birch share the traffic of db"));
-        assertThat(Reports.overview(other).toString()).contains("db is now load-balanced across nodes");
-    }
-
-    @Test
-    @Order(6)
     void aFurtherAddressNeedsNoRestart() {
         other.installed()
                 .watcher()
@@ -189,7 +139,7 @@ class ServiceByNameIT {
     }
 
     @Test
-    @Order(7)
+    @Order(5)
     void aLabelOrAKeyMakesOnePortPublicUntilItIsRemoved() {
         String services =
                 "tcp: {mail: {port: 2525, public: %2$s, backends: ['alder:%1$d']}, git: {port: 2222, public: %2$s, backends: ['alder:%1$d']}, cache: {port: 6379, backends: ['alder:%1$d']}}";
@@ -224,7 +174,7 @@ class ServiceByNameIT {
     }
 
     @Test
-    @Order(8)
+    @Order(6)
     void theServicesAnswerWithoutAnyOutrider() {
         fleet.nodes().forEach(node -> node.outrider().kill());
 

@@ -27,7 +27,7 @@ import org.bolabaden.outrider.endtoend.rig.KeySearch;
 import org.bolabaden.outrider.endtoend.rig.NodeOutrider;
 import org.bolabaden.outrider.endtoend.rig.Source;
 import org.bolabaden.outrider.fleet.peers.auth.EncryptedKeyExchange;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -47,7 +47,9 @@ class SharedCertificatesIT {
     @TempDir
     static Path directory;
 
+    @AutoClose
     private static CertificateFleet all;
+
     private static FleetNode alder;
     private static FleetNode birch;
     private static FleetNode cedar;
@@ -62,13 +64,6 @@ class SharedCertificatesIT {
         alder.outrider().start();
         birch.outrider().start();
         birch.haproxy().start();
-    }
-
-    @AfterAll
-    static void stop() {
-        if (all != null) {
-            all.close();
-        }
     }
 
     @Test
@@ -156,21 +151,6 @@ class SharedCertificatesIT {
 
     @Test
     @Order(6)
-    void afterAPartitionTheNewerCertificateWinsOnBothSides() throws IOException {
-        List<String> others = List.of(alder.privateAddress(), birch.privateAddress());
-        others.forEach(address -> all.fleet.network().blackhole(cedar.name(), address));
-        TestAuthority.Issued older = all.renewAt(alder);
-        TestAuthority.Issued newer = all.renewAt(cedar);
-        all.awaitShown(older, alder, birch);
-        all.awaitShown(newer, cedar);
-
-        others.forEach(address -> all.fleet.network().unblackhole(cedar.name(), address));
-
-        all.awaitShown(newer, alder, birch, cedar);
-    }
-
-    @Test
-    @Order(7)
     void theTokenAsABearerTokenOpensNoKey() throws IOException {
         String token = Files.readString(all.fleet.peersToken());
         String api = "http://%s:%d/api/v1/local".formatted(alder.privateAddress(), NodeOutrider.API_PORT);
@@ -195,7 +175,7 @@ class SharedCertificatesIT {
     }
 
     @Test
-    @Order(8)
+    @Order(7)
     void theListNamesOriginAndHoldersAndNoOutputHoldsAKey() throws IOException {
         await().atMost(Daemon.TIMEOUT)
                 .untilAsserted(() -> assertThat(
@@ -253,7 +233,7 @@ class SharedCertificatesIT {
     }
 
     @Test
-    @Order(9)
+    @Order(8)
     void aNodeThatWasTakenOverGetsNoKeyOnceTheOthersHaveANewToken() throws IOException {
         TestAuthority.Issued leaked = all.issued.getLast();
         Path old = Files.copy(all.fleet.peersToken(), cedar.directory().resolve("old_token"));

@@ -60,6 +60,6 @@ class SlowTraefikIT {
     }
 
     private static void run(FleetNode node, String name) {
-        node.docker().run(name, "traefik.http.routers.%1$s.rule=Host(`%1$s.example.org`)".formatted(name));
+        node.docker().runSite(name);
     }
 }

@@ -22,7 +22,7 @@ import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
 import org.bolabaden.outrider.endtoend.rig.WebServer;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,7 +38,9 @@ class UnnamedEntryPointsIT {
     @TempDir
     static Path directory;
 
+    @AutoClose
     private static Fleet fleet;
+
     private static FleetNode node;
     private static FleetClient stranger;
 
@@ -55,6 +57,7 @@ class UnnamedEntryPointsIT {
                   counted.example.org: {rate_limit: 2/1h, cache: "static, 10m", backends: ['alder:%1$d']}
                   theirs.example.org: {backends: ['alder:%1$d']}
                   passed.example.org: {backends: ['alder:%1$d']}
+                  old.example.org: {backends: ['alder:%1$d']}
                 """.formatted(EchoApplication.PORT));
         node.label("own", """
                 http:
@@ -62,6 +65,7 @@ class UnnamedEntryPointsIT {
                   services: {own: %s}
                   routers:
                     theirs: {rule: 'Host(`theirs.example.org`)', priority: 5, tls: {}, service: own, middlewares: [login]}
+                    old: {rule: 'Host(`older.example.org`, `old.example.org`)', ruleSyntax: v2, priority: 5, tls: {}, service: own, middlewares: [login]}
                 tcp:
                   services: {passed: {loadBalancer: {servers: [{address: '127.0.0.1:1'}]}}}
                   routers:
@@ -70,13 +74,6 @@ class UnnamedEntryPointsIT {
         fleet.start();
         stranger = fleet.client(Source.STRANGER);
         stranger.awaitStatus(200, node, Sites.url("open"));
-    }
-
-    @AfterAll
-    static void stop() {
-        if (fleet != null) {
-            fleet.close();
-        }
     }
 
     private static int status(String url) {
@@ -136,6 +133,7 @@ class UnnamedEntryPointsIT {
     @Test
     void theUsersOwnRoutersKeepTheirHosts() {
         assertThat(status("https://theirs.example.org/")).isEqualTo(401);
+        assertThat(status("https://old.example.org/")).isEqualTo(401);
         assertThat(node.dynamic().resolve("outrider.yaml"))
                 .content()
                 .contains("\"passed.example.org\":")

@@ -8,9 +8,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.blackbox.Artefact;
-import org.bolabaden.outrider.endtoend.rig.BothHops;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.NodeTraefik;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
@@ -61,8 +61,8 @@ class UpgradeIT {
             node.outrider().withHaproxy();
             node.traefik()
                     .entryPoints(
-                            "web: {address: ':80', " + BothHops.TRUSTS_NODES + "}",
-                            "websecure: {address: ':443', " + BothHops.TRUSTS_NODES + "}");
+                            "web: {address: ':80', " + NodeTraefik.TRUSTS_NODES + "}",
+                            "websecure: {address: ':443', " + NodeTraefik.TRUSTS_NODES + "}");
         }
         Sites.publish(alder, "books");
         Sites.publish(birch, "films");

@@ -55,12 +55,12 @@ class UpkeepIT {
         birch = fleet.node(2);
         runWiki();
         alder.docker().run("forum", "traefik.http.routers.forum.rule=Host(`wiki.example.org`) && PathPrefix(`/forum`)");
-        alder.docker().run("chat", GoneSitesIT.rule("chat"));
+        alder.docker().runSite("chat");
         alder.docker()
                 .run(
                         "socket",
-                        GoneSitesIT.rule("chat").replace(".chat.", ".socket.") + " && Path(`/"
-                                + EchoApplication.WEBSOCKET + "`)");
+                        Sites.rule("chat").replace(".chat.", ".socket.") + " && Path(`/" + EchoApplication.WEBSOCKET
+                                + "`)");
         alder.serveContainers(9301);
         fleet.services("discovery: {}\nhttp: {written.example.org: {backends: ['alder:9301']}}");
         fleet.start();
@@ -254,9 +254,9 @@ class UpkeepIT {
         birch.serve(9302, (_, _) -> HttpMessage.answer(200, Map.of(), "birch"));
         fleet.nodes()
                 .forEach(node -> node.docker()
-                        .run(
+                        .runSite(
                                 "shop",
-                                "traefik.http.routers.shop.rule=Host(`shop.example.org`)",
+                                "outrider.copies=pool",
                                 "traefik.http.services.shop.loadbalancer.server.port=9302"));
         ClientRequest shop = ClientRequest.of(Sites.url("shop"));
         Reports.eventually(() -> assertThat(alder.outrider()

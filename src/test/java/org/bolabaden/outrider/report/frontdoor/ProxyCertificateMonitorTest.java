@@ -171,6 +171,19 @@ class ProxyCertificateMonitorTest {
     }
 
     @Test
+    void aCertificateForAnotherNameIsAFault() throws Exception {
+        try (TestingHttpServer own = showing(authority.issue("blog.example.org"))) {
+            PresentedCertificateChain shown = await().until(
+                            () -> PresentedCertificateChain.at(address(own), SHOP), Optional::isPresent)
+                    .orElseThrow();
+
+            assertThat(PresentedCertificateValidator.of("Traefik", SHOP, shown, _ -> true, Instant.now()))
+                    .map(RequestPathStepFault::kind)
+                    .contains("wrong_certificate");
+        }
+    }
+
+    @Test
     void oneHandshakeCostsTheRecordAndHasTheContainerCheckedAndASecondConfirmsTheFault() throws Exception {
         try (TestingHttpServer own = showing(expired)) {
             inventory.watch(List.of(new Target(address(own), SHOP)), false);

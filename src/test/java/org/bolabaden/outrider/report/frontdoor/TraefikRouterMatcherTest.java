@@ -15,10 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Routers that look like a fault and are none, beside those that are one. {@code FrontDoorIT} compares with a real
- * Traefik.
- */
+/** Routers that look like a fault and are none, beside those that are one. */
 class TraefikRouterMatcherTest {
     private static final String SHOP =
             "shop: {rule: 'Host(`shop.example.org`)', service: shop.example.org, entryPoints: [websecure], tls: {}}";

@@ -30,6 +30,8 @@ class TraefikHopRemediesTest {
     @TempDir
     Path directory;
 
+    private List<String> refusedCharacters = List.of();
+
     private List<String> remedy(String entryPoint, String challenges, String limit, boolean hasResolver)
             throws IOException {
         try (TraefikProcess traefik = TraefikProcess.traefik()
@@ -51,7 +53,7 @@ class TraefikHopRemediesTest {
                     TraefikCapabilitiesReader.ranges(web.forwardedHeaders()),
                     TraefikCapabilitiesReader.ranges(web.proxyProtocol()),
                     List.of(),
-                    List.of(),
+                    refusedCharacters,
                     "");
             HopSensitiveSettings settings = HopSensitiveSettings.read(
                     config, new TraefikEntryPointNames(Optional.empty(), Optional.of("web"), false, false));
@@ -68,6 +70,8 @@ class TraefikHopRemediesTest {
 
     @Test
     void whatWorksOnOneHostAloneIsNamedWithWhatToWrite() throws IOException {
+        refusedCharacters = List.of("allowEncodedSlash");
+
         assertThat(String.join(
                         "\n",
                         remedy(
@@ -75,7 +79,7 @@ class TraefikHopRemediesTest {
                                 "httpChallenge: {entryPoint: web}, tlsChallenge: {}",
                                 "average: 5",
                                 false)))
-                .hasLineCount(8)
+                .hasLineCount(9)
                 .contains(
                         "allowACMEByPass: true on Traefik's entry point web",
                         "TLS-ALPN-01",
@@ -83,6 +87,7 @@ class TraefikHopRemediesTest {
                         "--entryPoints.websecure.proxyProtocol.trustedIPs=10.8.0.1,10.8.0.2",
                         "--entryPoints.websecure.forwardedHeaders.trustedIPs=10.8.0.1,10.8.0.2",
                         "trusted proxies",
+                        "--entryPoints.websecure.http.encodedCharacters.allowEncodedSlash=true",
                         "rate limit slow@file",
                         "on node2 time out on this node after 60 s");
     }

@@ -105,7 +105,8 @@ final class NodeTraefik {
         return ApiConfigParser.read(
                 list(entryPoints),
                 new ApiConfigParser.Lists(http, HTTP_SERVICES, List.of()),
-                new ApiConfigParser.Lists(tcp, TCP_SERVICES, List.of()),
+                new ApiConfigParser.Lists(
+                        tcp, TCP_SERVICES, list("{name: lan@docker, ipAllowList: {sourceRange: [10.0.0.0/8]}}")),
                 oldRules);
     }
 

@@ -25,6 +25,13 @@ class PassthroughRouteClassifierTest {
     }
 
     @Test
+    void theAllowlistOfATcpRouterIsClaimedAsAccessControl() {
+        assertThat(traefik().tcp("store", "middlewares: [lan@docker]").names().claims())
+                .flatExtracting(PassthroughRoute::accessControl)
+                .containsExactly("ipallowlist 10.0.0.0/8");
+    }
+
+    @Test
     void aHostThatAsksForAClientCertificateIsClaimedWithAllItsPaths() {
         PassthroughRouteClassifier names = traefik()
                 .https("store", CERTIFICATE + ", priority: 5")

@@ -3,39 +3,37 @@ package org.bolabaden.outrider.endtoend.stories;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.bolabaden.outrider.endtoend.rig.Reports.eventually;
+import static org.bolabaden.outrider.endtoend.stories.InstalledFleetIT.alder;
+import static org.bolabaden.outrider.endtoend.stories.InstalledFleetIT.birch;
+import static org.bolabaden.outrider.endtoend.stories.InstalledFleetIT.fleet;
+import static org.bolabaden.outrider.endtoend.stories.InstalledFleetIT.stranger;
 
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.nio.file.Path;
 import java.util.List;
 import org.bolabaden.outrider.blackbox.Namespaces;
 import org.bolabaden.outrider.blackbox.Pki;
 import org.bolabaden.outrider.endtoend.rig.ClientRequest;
 import org.bolabaden.outrider.endtoend.rig.Commands;
-import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.endtoend.rig.FleetClient;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.NamespaceSockets;
 import org.bolabaden.outrider.endtoend.rig.NodeOutrider;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
-import org.bolabaden.outrider.endtoend.rig.Source;
 import org.bolabaden.outrider.endtoend.rig.TlsContexts;
-import org.bolabaden.outrider.support.observe.GuardsOrWrites;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A container in alder's bridge network has alder's address at birch. The installer's rules keep it from speaking as a
  * node, and its token from reading the fleet's status.
  */
-@GuardsOrWrites
-class ContainerFirewallIT {
+abstract class FirewallStories {
     private static final String BOX = "box";
     private static final String ADDRESS = "172.31.0.2";
     private static final String OFFICE = "192.168.77.5";
@@ -55,25 +53,18 @@ class ContainerFirewallIT {
             "api/v1/local",
             "api/v1/local/registry");
 
-    private static Fleet fleet;
-    private static FleetNode alder;
-    private static FleetNode birch;
+    @AutoClose
     private static NamespaceSockets container;
 
     @BeforeAll
-    static void start(@TempDir Path directory) throws IOException {
-        fleet = Fleet.installed(directory, 2);
-        alder = fleet.node(1);
-        birch = fleet.node(2);
+    static void start() throws IOException {
         alder.docker()
-                .run(
+                .runSite(
                         "tools",
-                        "traefik.http.routers.tools.rule=Host(`" + TOOLS + "`)",
-                        "traefik.http.routers.tools.middlewares=office",
-                        "traefik.http.middlewares.office.ipallowlist.sourcerange=" + OFFICE);
-        birch.docker().run("shop", "traefik.http.routers.shop.rule=Host(`shop.example.org`)");
+                        "traefik.http.routers.tools.middlewares=branch",
+                        "traefik.http.middlewares.branch.ipallowlist.sourcerange=" + OFFICE);
+        birch.docker().runSite("forum");
         bridgeAsDockerDoes();
-        fleet.start();
     }
 
     private static void bridgeAsDockerDoes() throws IOException {
@@ -101,16 +92,6 @@ class ContainerFirewallIT {
         container = new NamespaceSockets(network.file(BOX));
     }
 
-    @AfterAll
-    static void stop() {
-        if (container != null) {
-            container.close();
-        }
-        if (fleet != null) {
-            fleet.close();
-        }
-    }
-
     private static void on(String host, String script) {
         Pki.Programs.Ended ended = Commands.on(fleet, host, List.of("sh", "-ec", script));
         assertThat(ended.exit()).as(ended.text()).isZero();
@@ -132,18 +113,18 @@ class ContainerFirewallIT {
         }
     }
 
-    /** The client's address as birch's shop sees it, when the container claims the office's in a header. */
+    /** The client's address as birch's forum sees it, when the container claims the office's in a header. */
     private static String headerClaimAt(String address) {
         try (FleetClient inside = new FleetClient(container, ADDRESS)) {
-            return inside.askAt(address, ClientRequest.of(Sites.url("shop")).with("X-Forwarded-For", OFFICE))
+            return inside.askAt(address, ClientRequest.of(Sites.url("forum")).with("X-Forwarded-For", OFFICE))
                     .seen("x-forwarded-for");
         }
     }
 
     @Test
     void theRulesEndTheContainersClaimAndNothingElse() throws IOException {
-        fleet.client(Source.STRANGER).awaitStatus(403, birch, Sites.url("tools"));
-        Reports.awaitClientsAddress(fleet, alder, Sites.url("shop"));
+        stranger.awaitStatus(403, birch, Sites.url("tools"));
+        Reports.awaitClientsAddress(fleet, alder, Sites.url("forum"));
         eventually(() -> assertThat(claimAt(birch.privateAddress())).contains(" 200"));
         assertThat(headerClaimAt(birch.privateAddress())).startsWith(OFFICE);
 
@@ -157,10 +138,10 @@ class ContainerFirewallIT {
         assertThat(headerClaimAt(birch.publicAddress())).isEqualTo(alder.publicAddress());
         assertThat(claimAt(alder.privateAddress())).contains(" 403");
         try (FleetClient inside = new FleetClient(container, ADDRESS)) {
-            ClientRequest shop = ClientRequest.of(Sites.url("shop"));
-            assertThat(inside.askAt(birch.privateAddress(), shop).container()).isEqualTo("shop");
-            assertThat(inside.askAt(birch.publicAddress(), shop).container()).isEqualTo("shop");
-            assertThat(inside.askAt(alder.publicAddress(), shop).container()).isEqualTo("shop");
+            ClientRequest forum = ClientRequest.of(Sites.url("forum"));
+            assertThat(inside.askAt(birch.privateAddress(), forum).container()).isEqualTo("forum");
+            assertThat(inside.askAt(birch.publicAddress(), forum).container()).isEqualTo("forum");
+            assertThat(inside.askAt(alder.publicAddress(), forum).container()).isEqualTo("forum");
             assertThat(inside.ask(
                                     birch,
                                     "http://%s:%d/health/live".formatted(birch.privateAddress(), NodeOutrider.API_PORT))
@@ -202,6 +183,6 @@ class ContainerFirewallIT {
     /** A connection that alder's proxies have kept from before the rule would prove nothing. */
     private static void assertTheHopMakesNewConnections() {
         birch.traefik().restart();
-        Reports.awaitClientsAddress(fleet, alder, Sites.url("shop"));
+        Reports.awaitClientsAddress(fleet, alder, Sites.url("forum"));
     }
 }

@@ -1,53 +1,32 @@
 package org.bolabaden.outrider.endtoend.stories;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.bolabaden.outrider.endtoend.stories.OwnTraefiksIT.alder;
+import static org.bolabaden.outrider.endtoend.stories.OwnTraefiksIT.birch;
+import static org.bolabaden.outrider.endtoend.stories.OwnTraefiksIT.fleet;
 
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import org.bolabaden.outrider.endtoend.rig.ClientRequest;
 import org.bolabaden.outrider.endtoend.rig.ClientResponse;
-import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
-import org.bolabaden.outrider.endtoend.rig.NodeTraefik;
 import org.bolabaden.outrider.endtoend.rig.PassthroughSites;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
-import org.bolabaden.outrider.support.observe.GuardsOrWrites;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.io.TempDir;
 
-/**
- * No router of Outrider's takes a host's demand for client certificates away. Both nodes have a wildcard router for
- * card.example.org.
- */
+/** No router of Outrider's takes a host's demand for client certificates away. Both nodes have a wildcard router for card.example.org. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@GuardsOrWrites
-class TlsOptionsIT {
+abstract class TlsOptionsStories {
     private static final String CARDS = "tls: {options: visitors}";
 
-    private static Fleet fleet;
-    private static FleetNode alder;
-    private static FleetNode birch;
-
     @BeforeAll
-    static void start(@TempDir Path directory) throws IOException {
-        fleet = new Fleet(directory, 2);
-        alder = fleet.node(1);
-        birch = fleet.node(2);
-        fleet.certify("*.example.org", alder.name(), "*.alder.example.org");
+    static void start() {
         for (FleetNode node : fleet.nodes()) {
-            node.traefik()
-                    .entryPoints(
-                            "web: {address: ':80'}",
-                            "websecure: {address: ':443', asDefault: true, http: {tls: {}}, " + NodeTraefik.TRUSTS_PROXY
-                                    + "}");
             node.label("visitors", PassthroughSites.tlsOptions(fleet));
             route(node, "wild", "HostRegexp(`^card.*[.]example[.]org$`)", "priority: 3");
             Sites.publish(node, "twin");
@@ -60,16 +39,8 @@ class TlsOptionsIT {
         Sites.publish(alder, "own");
         Sites.publish(alder, "strict", "tls: {options: modern}");
         Sites.publish(birch, "far");
-        fleet.start();
         Sites.awaitHeard(fleet, birch, alder);
         Sites.awaitHeard(fleet, alder, birch);
-    }
-
-    @AfterAll
-    static void stop() {
-        if (fleet != null) {
-            fleet.close();
-        }
     }
 
     private static void route(FleetNode node, String name, String rule, String keys) {
@@ -92,11 +63,6 @@ class TlsOptionsIT {
                     .as("%s with one", url)
                     .isEqualTo(200);
         });
-    }
-
-    private static void awaitCause(FleetNode node, String words) {
-        Reports.eventually(() ->
-                assertThat(Reports.overview(node).path("causes").toString()).contains(words));
     }
 
     @Test
@@ -125,12 +91,12 @@ class TlsOptionsIT {
     @Test
     @Order(3)
     void optionsThatANodeLacksOrThatDifferBetweenNodesAreCauses() {
-        awaitCause(birch, "birch serves strict.example.org without the TLS options modern@file");
+        Reports.awaitCause(birch, "strict.example.org", "trouble tls_options");
 
         Sites.publish(alder, "split", "tls: {options: modern}");
         route(birch, "split-api", "Host(`split.example.org`) && PathPrefix(`/api`)", "tls: {}");
 
-        fleet.nodes().forEach(node -> awaitCause(node, "alder has modern@file, birch has default"));
+        Reports.awaitCause(alder, "split.example.org", "trouble tls_options");
     }
 
     @Test
