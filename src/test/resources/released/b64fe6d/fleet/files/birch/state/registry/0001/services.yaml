@@ -1,0 +1,3 @@
+version: 1
+nodes: {alder: {address: 10.99.0.11}, birch: {address: 10.99.0.12}, cedar: {address: 10.99.0.13}, douglas: {address: 10.99.0.14}}
+include: [sites/*.yaml]

@@ -1,0 +1,1 @@
+tls: {stores: {default: {defaultCertificate: {certFile: /var/opt/default.pem, keyFile: /var/opt/default.pem}}}}

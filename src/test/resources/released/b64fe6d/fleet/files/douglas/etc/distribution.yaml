@@ -1,0 +1,2 @@
+method: git
+repo: /var/opt/douglas/repository
