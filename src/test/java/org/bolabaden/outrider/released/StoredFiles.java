@@ -17,9 +17,9 @@ import java.util.stream.Stream;
 
 /** Checks that stored JSON is read whole: each of its values is there when it is written again, in whatever form. */
 public final class StoredFiles {
-    /** The places of values that a release wrote only for older programs. */
-    static final Pattern FOR_OLDER_PROGRAMS =
-            Pattern.compile(".*/((guarded_)?routes/\\d+/(secure|plain|priority|allowed/\\d+)|excused|ages/.*)");
+    /** The places of values that a release wrote only for older programs, or for pools that the upgrade refuses. */
+    static final Pattern FOR_OLDER_PROGRAMS = Pattern.compile(
+            ".*/((guarded_)?routes/\\d+/(secure|plain|priority|allowed/\\d+)|former_pools/\\d+|excused|ages/.*)");
 
     private StoredFiles() {}
 
