@@ -53,7 +53,7 @@ class UpgradeOfARelease {
 
         assertThat(fleet.nodes())
                 .allSatisfy(
-                        node -> assertThat(node.sh("outrider redeploy --help")).doesNotContain("--rollback"));
+                        node -> assertThat(node.sh("outrider upgrade --help")).contains("--clients-ready"));
         assertThat(fleet.redis(fleet.node(1), 6379, "GET greeting")).contains("hello");
     }
 
