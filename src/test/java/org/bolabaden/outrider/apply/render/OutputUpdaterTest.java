@@ -71,7 +71,7 @@ class OutputUpdaterTest {
             }
         });
         node.restart();
-        node.template("a.cfg", OutputsFixture.SOURCE);
+        node.template("a.cfg");
         node.add(Templates.of("builtin:traefik-http", routers));
 
         assertThat(node.all()).extracting(OutputStatus::state).containsExactly(State.LIVE, State.LIVE);
@@ -79,7 +79,7 @@ class OutputUpdaterTest {
 
     @Test
     void anOutputIsWrittenOnceAndThenLeftAlone() throws IOException {
-        Template template = node.template("a.cfg", OutputsFixture.SOURCE);
+        Template template = node.template("a.cfg");
 
         assertThat(node.apply().state()).isEqualTo(State.LIVE);
         assertThat(template.output()).hasContent("backend redis\n weight 100");
@@ -104,7 +104,7 @@ class OutputUpdaterTest {
 
     @Test
     void aRestartNeitherWritesNorReloadsWhatIsThere() throws IOException {
-        node.template("a.cfg", OutputsFixture.SOURCE);
+        node.template("a.cfg");
         node.apply();
         node.reloaded.clear();
         node.told();
@@ -118,8 +118,8 @@ class OutputUpdaterTest {
 
     @Test
     void aTemplateWithAnErrorIsRejectedAloneAndItsOldFileStays() throws IOException {
-        Template bad = node.template("a.cfg", OutputsFixture.SOURCE);
-        Template good = node.template("b.cfg", OutputsFixture.SOURCE);
+        Template bad = node.template("a.cfg");
+        Template good = node.template("b.cfg");
         node.apply();
         node.told();
         Files.writeString(Path.of(bad.input()), "{tcp.nothing}");
@@ -140,7 +140,7 @@ class OutputUpdaterTest {
 
     @Test
     void theLastGoodContentComesBackWhenTheFileIsMissingAndItsTemplateIsBroken() throws IOException {
-        Template template = node.template("a.cfg", OutputsFixture.SOURCE);
+        Template template = node.template("a.cfg");
         node.apply();
         node.model = TestModels.model(70, "redis");
         node.apply();
@@ -158,7 +158,7 @@ class OutputUpdaterTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 4_096})
     void aFileThatAPowerCutHasEmptiedIsWrittenAgain(int zeros) throws IOException {
-        Template template = node.template("a.cfg", OutputsFixture.SOURCE);
+        Template template = node.template("a.cfg");
         node.apply();
         String rendered = Files.readString(template.output());
         Files.write(template.output(), new byte[zeros]);
@@ -173,7 +173,7 @@ class OutputUpdaterTest {
 
     @Test
     void theLastGoodContentComesBackWhenTheFileIsEmptiedAndItsTemplateIsBroken() throws IOException {
-        Template template = node.template("a.cfg", OutputsFixture.SOURCE);
+        Template template = node.template("a.cfg");
         node.apply();
         String rendered = Files.readString(template.output());
         Files.writeString(Path.of(template.input()), "{tcp.nothing}");
@@ -187,7 +187,7 @@ class OutputUpdaterTest {
 
     @Test
     void anEditBySomebodyElseIsHeldAndOverwrittenOnlyByForce() throws IOException {
-        Template template = node.template("a.cfg", OutputsFixture.SOURCE);
+        Template template = node.template("a.cfg");
         node.apply();
         node.told();
         Files.writeString(template.output(), "by hand");
@@ -217,7 +217,7 @@ class OutputUpdaterTest {
 
     @Test
     void aHeldFileThatIsDeletedIsWrittenAnewAndReloadedForItsProxyMayHaveReadTheEdit() throws IOException {
-        Template template = node.template("a.cfg", OutputsFixture.SOURCE);
+        Template template = node.template("a.cfg");
         node.apply();
         Files.writeString(template.output(), "by hand");
         node.apply();
@@ -234,7 +234,7 @@ class OutputUpdaterTest {
 
     @Test
     void whatWasThereBeforeUsIsAdoptedAndACopyKept() throws IOException {
-        Template template = node.template("a.cfg", OutputsFixture.SOURCE);
+        Template template = node.template("a.cfg");
         Files.writeString(template.output(), "of the operator");
         assertThat(node.preview().getFirst().held()).isEmpty();
 
@@ -252,7 +252,7 @@ class OutputUpdaterTest {
     void whatWasThereBeforeUsIsHeldWhileItDefinesWhatWouldBeLost() throws IOException {
         node.checks.put(ProxyKind.HAPROXY, losing("frontend stats"));
         node.restart();
-        Template template = node.template("a.cfg", OutputsFixture.SOURCE);
+        Template template = node.template("a.cfg");
         Files.writeString(template.output(), "frontend stats\n");
 
         assertThat(node.preview().getFirst().held())
@@ -280,7 +280,7 @@ class OutputUpdaterTest {
     void forceReplacesWhatWasThereBeforeUsAndKeepsACopy() throws IOException {
         node.checks.put(ProxyKind.HAPROXY, losing("frontend stats"));
         node.restart();
-        Template template = node.template("a.cfg", OutputsFixture.SOURCE);
+        Template template = node.template("a.cfg");
         Files.writeString(template.output(), "frontend stats\n");
         node.apply();
         node.told();
@@ -348,7 +348,7 @@ class OutputUpdaterTest {
 
     @Test
     void aFileThatIsThereAsRenderedIsTakenOverWithoutAReload() throws IOException {
-        Template template = node.template("a.cfg", OutputsFixture.SOURCE);
+        Template template = node.template("a.cfg");
         Files.writeString(template.output(), "backend redis\n weight 100\n");
 
         assertThat(node.apply().state()).isEqualTo(State.LIVE);
@@ -360,7 +360,7 @@ class OutputUpdaterTest {
 
     @Test
     void aCrashBeforeTheCommitLeavesNothingThatAProxyReads() throws IOException {
-        Template template = node.template("a.cfg", OutputsFixture.SOURCE);
+        Template template = node.template("a.cfg");
         AtomicFile.prepare(template.output(), new byte[] {1});
         assertThat(hidden(directory)).hasSize(1);
 
@@ -371,7 +371,7 @@ class OutputUpdaterTest {
 
     @Test
     void aCrashRightAfterTheCommitDoesNotMakeOurFileLookLikeSomebodyElses() throws IOException {
-        Template template = node.template("a.cfg", OutputsFixture.SOURCE);
+        Template template = node.template("a.cfg");
         node.apply();
         node.crash = true;
         node.model = TestModels.model(100, "redis", "mail");
@@ -390,7 +390,7 @@ class OutputUpdaterTest {
 
     @Test
     void anEditThatIsOverwrittenAtOnceIsReloadedForItsProxyMayHaveReadIt() throws IOException {
-        Template template = node.template("a.cfg", OutputsFixture.SOURCE);
+        Template template = node.template("a.cfg");
         node.apply();
         Files.writeString(template.output(), "by hand");
         node.reloaded.clear();
@@ -402,7 +402,7 @@ class OutputUpdaterTest {
 
     @Test
     void historyIsBoundedAndStatesAloneDoNotFillIt() throws IOException {
-        Template template = node.template("a.cfg", OutputsFixture.SOURCE);
+        Template template = node.template("a.cfg");
         for (int i = 0; i < 15; i++) {
             node.later(Duration.ofSeconds(1));
             node.model = TestModels.model(i, "redis", "s" + i);
@@ -423,7 +423,7 @@ class OutputUpdaterTest {
     @Test
     void aLinkStaysALink() throws IOException {
         Path real = Files.createDirectory(directory.resolve("real")).resolve("a.cfg");
-        Template template = node.template("a.cfg", OutputsFixture.SOURCE);
+        Template template = node.template("a.cfg");
         Files.createSymbolicLink(template.output(), real);
 
         node.apply();
@@ -434,9 +434,9 @@ class OutputUpdaterTest {
 
     @Test
     void previewShowsTextsAndErrorsAndChangesNothing() throws IOException {
-        Template good = node.template("not/there/a.txt", OutputsFixture.SOURCE);
+        Template good = node.template("not/there/a.txt");
         Template bad = node.template("b.cfg", "{nothing}");
-        Template checked = node.template("traefik/c.yaml", OutputsFixture.SOURCE);
+        Template checked = node.template("traefik/c.yaml");
         Files.writeString(checked.output(), "old\n");
         node.errors = List.of("c: wrong");
 

@@ -35,8 +35,8 @@ class OutputsFaultsTest {
 
     @Test
     void aDirectoryThatIsMissingFailsItsOutputAloneUntilItIsThere() throws IOException {
-        Template missing = node.template("gone/a.cfg", OutputsFixture.SOURCE);
-        Template good = node.template("b.cfg", OutputsFixture.SOURCE);
+        Template missing = node.template("gone/a.cfg");
+        Template good = node.template("b.cfg");
 
         assertThat(node.all()).extracting(OutputStatus::state).containsExactly(State.FAILED, State.LIVE);
 
@@ -54,8 +54,8 @@ class OutputsFaultsTest {
     @Test
     void aFullDiskLeavesTheOldFileWhole() throws Exception {
         try (SmallDisk disk = SmallDisk.on(directory.resolve("disk"))) {
-            Template template = node.template("disk/a.cfg", OutputsFixture.SOURCE);
-            Template other = node.template("b.cfg", OutputsFixture.SOURCE);
+            Template template = node.template("disk/a.cfg");
+            Template other = node.template("b.cfg");
             node.apply();
             node.told();
             Files.write(disk.at().resolve("fill"), new byte[56 << 10]);
@@ -78,7 +78,7 @@ class OutputsFaultsTest {
     @Test
     void aReadOnlyFileSystemLeavesTheOldFileAndIsToldOnce() throws Exception {
         try (SmallDisk disk = SmallDisk.on(directory.resolve("disk"))) {
-            Template template = node.template("disk/a.cfg", OutputsFixture.SOURCE);
+            Template template = node.template("disk/a.cfg");
             node.apply();
             node.told();
             disk.readOnly(true);
@@ -100,7 +100,7 @@ class OutputsFaultsTest {
     @Test
     void aStateDirectoryThatCannotBeWrittenStopsNoOutput() throws IOException {
         Files.writeString(directory.resolve("state"), "a file where the directory should be");
-        Template template = node.template("a.cfg", OutputsFixture.SOURCE);
+        Template template = node.template("a.cfg");
         Files.writeString(template.output(), "of the operator");
 
         assertThat(node.apply().state()).isEqualTo(State.LIVE);
@@ -178,7 +178,7 @@ class OutputsFaultsTest {
 
     @Test
     void aCandidateThatACheckRefusesNeverReplacesItsOutputAndIsCheckedAgainAfterAWhile() throws IOException {
-        Template template = node.template("traefik/a.yaml", OutputsFixture.SOURCE);
+        Template template = node.template("traefik/a.yaml");
         node.apply();
         node.told();
         node.checked.clear();
@@ -208,7 +208,7 @@ class OutputsFaultsTest {
                         .toList());
         node.restart();
         Template bad = node.template("traefik/a.yaml", "bad");
-        Template good = node.template("traefik/b.yaml", OutputsFixture.SOURCE);
+        Template good = node.template("traefik/b.yaml");
 
         assertThat(node.all()).extracting(OutputStatus::state).containsExactly(State.REJECTED, State.LIVE);
 
@@ -220,7 +220,7 @@ class OutputsFaultsTest {
     @Test
     void builtInFilesThatStayAreShownToTheCheckWithThoseThatChange() throws IOException {
         Template builtin = node.add(Templates.of("builtin:traefik-http", directory.resolve("traefik/http.yaml")));
-        Template user = node.template("traefik/b.yaml", OutputsFixture.SOURCE);
+        Template user = node.template("traefik/b.yaml");
         node.apply();
         node.checked.clear();
         Files.writeString(Path.of(user.input()), "changed");
@@ -235,7 +235,7 @@ class OutputsFaultsTest {
 
     @Test
     void anEditDuringTheCheckIsNotOverwritten() throws IOException {
-        Template template = node.template("traefik/a.yaml", OutputsFixture.SOURCE);
+        Template template = node.template("traefik/a.yaml");
         node.apply();
         node.checks.put(ProxyKind.TRAEFIK, candidates -> {
             try {
@@ -256,7 +256,7 @@ class OutputsFaultsTest {
     @Test
     void aStateDirectoryThatFillsUpDoesNotMakeOurFileLookLikeSomebodyElsesLater() throws Exception {
         try (SmallDisk disk = SmallDisk.on(directory.resolve("state"))) {
-            Template template = node.template("a.cfg", OutputsFixture.SOURCE);
+            Template template = node.template("a.cfg");
             node.apply();
             Files.writeString(Path.of(template.input()), "#".repeat(60_000) + OutputsFixture.SOURCE);
             node.model = TestModels.model(50, "redis");

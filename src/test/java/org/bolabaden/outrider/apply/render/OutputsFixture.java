@@ -106,6 +106,11 @@ final class OutputsFixture {
         return outcome;
     }
 
+    /** A user's own template of {@link #SOURCE}. */
+    Template template(String output) throws IOException {
+        return template(output, SOURCE);
+    }
+
     /** A user's own template for this output, which is HAProxy's by a name that ends in {@code .cfg}. */
     Template template(String output, String source) throws IOException {
         return template(output, source, List.of(), List.of());

@@ -36,7 +36,7 @@ class OutputsReloadTest {
 
     @Test
     void aChangeOfStatesAloneIsWrittenWithoutAReload() throws IOException {
-        Template template = node.template("a.cfg", OutputsFixture.SOURCE);
+        Template template = node.template("a.cfg");
         node.apply();
         node.told();
         node.model = TestModels.model(50, "redis");
@@ -50,7 +50,7 @@ class OutputsReloadTest {
 
     @Test
     void twoFilesOfHaproxyAreOneReloadWithTheCommandThatThereIs() throws IOException {
-        node.template("a.cfg", OutputsFixture.SOURCE);
+        node.template("a.cfg");
         Template withCommand = node.template("b.cfg", OutputsFixture.SOURCE, List.of(), List.of("true"));
 
         node.apply();
@@ -68,7 +68,7 @@ class OutputsReloadTest {
         Template one = node.template("a.conf", OutputsFixture.SOURCE, List.of(), List.of("kick"));
         node.template("b.conf", OutputsFixture.SOURCE, List.of(), List.of("kick"));
         Template other = node.template("c.conf", OutputsFixture.SOURCE, List.of(), List.of("kick", "hard"));
-        node.template("traefik/d.yaml", OutputsFixture.SOURCE);
+        node.template("traefik/d.yaml");
 
         assertThat(node.all()).extracting(OutputStatus::state).containsOnly(State.LIVE);
 
@@ -80,7 +80,7 @@ class OutputsReloadTest {
 
     @Test
     void aReloadThatFailsPutsBothFilesBackAndKeepsWhatWasRefused() throws IOException {
-        Template a = node.template("a.cfg", OutputsFixture.SOURCE);
+        Template a = node.template("a.cfg");
         Template b = node.template("b.cfg", "# b\n" + OutputsFixture.SOURCE);
         node.apply();
         node.told();
@@ -105,7 +105,7 @@ class OutputsReloadTest {
 
     @Test
     void whatFailedIsTriedAgainAfterAWhileThatDoublesAndAnotherStructureAtOnce() throws IOException {
-        Template template = node.template("a.cfg", OutputsFixture.SOURCE);
+        Template template = node.template("a.cfg");
         node.apply();
         node.outcome = new Outcome.Failed("no");
         node.model = TestModels.model(100, "redis", "mail");
@@ -186,7 +186,7 @@ class OutputsReloadTest {
 
     @Test
     void aFixedTemplateGivesWayToTheReloadThatStillFails() throws IOException {
-        Path source = Path.of(node.template("a.cfg", OutputsFixture.SOURCE).input());
+        Path source = Path.of(node.template("a.cfg").input());
         node.outcome = new Outcome.Failed("cannot bind socket");
         node.apply();
         Files.writeString(source, "{#iif}");
@@ -199,7 +199,7 @@ class OutputsReloadTest {
 
     @Test
     void aFileThatIsNewIsGoneAgainWhenItsReloadFails() throws IOException {
-        Template template = node.template("a.cfg", OutputsFixture.SOURCE);
+        Template template = node.template("a.cfg");
         node.outcome = new Outcome.Failed("no");
 
         assertThat(node.apply().state()).isEqualTo(State.FAILED);
@@ -209,7 +209,7 @@ class OutputsReloadTest {
 
     @Test
     void aFileThatWasAdoptedIsTheOperatorsAgainWhenItsReloadFails() throws IOException {
-        Template template = node.template("a.cfg", OutputsFixture.SOURCE);
+        Template template = node.template("a.cfg");
         Files.writeString(template.output(), "of the operator");
         node.outcome = new Outcome.Failed("no");
 
@@ -228,7 +228,7 @@ class OutputsReloadTest {
 
     @Test
     void aProxyThatDoesNotRunReadsTheFileWhenItStarts() throws IOException {
-        node.template("a.cfg", OutputsFixture.SOURCE);
+        node.template("a.cfg");
         node.outcome = new Outcome.Idle("HAProxy does not run");
 
         assertThat(node.apply().state()).isEqualTo(State.LIVE);
@@ -240,7 +240,7 @@ class OutputsReloadTest {
 
     @Test
     void aProxyThatRunsWithoutTheFileIsPendingAndStatesGoOn() throws IOException {
-        Template template = node.template("a.cfg", OutputsFixture.SOURCE);
+        Template template = node.template("a.cfg");
         node.apply();
         node.told();
         node.outcome = new Outcome.Idle("no master_socket is configured", true);
@@ -265,7 +265,7 @@ class OutputsReloadTest {
 
     @Test
     void aPendingFileThatItsProxyThenRefusesGivesWayToTheLastOneThatWasLive() throws IOException {
-        Template template = node.template("a.cfg", OutputsFixture.SOURCE);
+        Template template = node.template("a.cfg");
         node.apply();
         node.outcome = new Outcome.Idle("no way", true);
         node.model = TestModels.model(100, "redis", "mail");
@@ -280,7 +280,7 @@ class OutputsReloadTest {
 
     @Test
     void aFileThatItsProxyWasNotStartedWithIsNotLiveAndNotReloadedAgain() throws IOException {
-        Template template = node.template("a.cfg", OutputsFixture.SOURCE);
+        Template template = node.template("a.cfg");
         node.missing =
                 List.of("frontend fe:redis", "backend redis", "backend 3", "backend 4", "backend 5", "backend 6");
 
@@ -305,7 +305,7 @@ class OutputsReloadTest {
 
     @Test
     void aReloadThatWasCutShortIsDoneAtTheNextStartAndItsFileIsNotTheOldOneUntilThen() throws IOException {
-        Template template = node.template("a.cfg", OutputsFixture.SOURCE);
+        Template template = node.template("a.cfg");
         node.apply();
         node.told();
         node.outcome = new Outcome.Cut();
@@ -327,7 +327,7 @@ class OutputsReloadTest {
 
     @Test
     void aCrashDuringAReloadLeavesAFileThatIsKnownAsUnproven() throws IOException {
-        Template template = node.template("a.cfg", OutputsFixture.SOURCE);
+        Template template = node.template("a.cfg");
         node.apply();
         node.crash = true;
         node.model = TestModels.model(100, "redis", "crashed");
@@ -346,7 +346,7 @@ class OutputsReloadTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
     void theLastProvenFileIsReloadedAfterCrashesThatMayHaveLeftAnotherOneRunning(int crashes) throws IOException {
-        node.template("a.cfg", OutputsFixture.SOURCE);
+        node.template("a.cfg");
         node.apply();
         node.crash = true;
         node.model = TestModels.model(100, "redis", "crashed");
@@ -366,7 +366,7 @@ class OutputsReloadTest {
 
     @Test
     void aPendingChangeThatIsTakenBackIsLiveThoughThereIsNoWayToReload() throws IOException {
-        node.template("a.cfg", OutputsFixture.SOURCE);
+        node.template("a.cfg");
         node.apply();
         node.outcome = new Outcome.Idle("no way", true);
         node.model = TestModels.model(100, "redis", "mail");
@@ -379,7 +379,7 @@ class OutputsReloadTest {
 
     @Test
     void whatIsLiveAgainWithoutAWritingIsNotToldAsWritten() throws IOException {
-        Template template = node.template("a.cfg", OutputsFixture.SOURCE);
+        Template template = node.template("a.cfg");
         node.apply();
         node.outcome = new Outcome.Failed("no");
         node.model = TestModels.model(100, "redis", "mail");
@@ -409,7 +409,7 @@ class OutputsReloadTest {
     @Test
     void haproxysCommandIsTheReloadOfItsOtherFilesAlsoWhenTheFileThatHasItIsBroken() throws IOException {
         Template withCommand = node.template("a.cfg", "{nothing}", List.of(), List.of("kick"));
-        node.template("b.cfg", OutputsFixture.SOURCE);
+        node.template("b.cfg");
 
         assertThat(node.all()).extracting(OutputStatus::state).containsExactly(State.REJECTED, State.LIVE);
 
@@ -439,7 +439,7 @@ class OutputsReloadTest {
 
     @Test
     void anEditOfTheTemplatesLineForAServerIsReloaded() throws IOException {
-        Template edited = node.template("edited.cfg", OutputsFixture.SOURCE);
+        Template edited = node.template("edited.cfg");
         node.all();
         node.reloaded.clear();
 

@@ -110,7 +110,7 @@ class OutputsRunawayTest {
 
     @Test
     void aBugInAReloadIsBlamedOnTheOutputThatWasReloaded() throws IOException {
-        Template reloaded = node.template("a.cfg", OutputsFixture.SOURCE);
+        Template reloaded = node.template("a.cfg");
         node.template("b.txt", "never changes");
         node.apply();
         node.crash = true;
@@ -123,7 +123,7 @@ class OutputsRunawayTest {
 
     @Test
     void aBugInACheckIsBlamedOnTheOutputsThatWereChecked() throws IOException {
-        Template checked = node.template("a.cfg", OutputsFixture.SOURCE);
+        Template checked = node.template("a.cfg");
         node.template("b.txt", "never changes");
         node.apply();
         node.checks.put(ProxyKind.HAPROXY, candidates -> {

@@ -70,7 +70,7 @@ class OutputsValidateCommandsTest {
     @Test
     void aJudgeThatHangsHoldsUpItsOwnOutputAlone() throws IOException {
         Template slow = judgedOnGo();
-        Template other = node.template("b.cfg", OutputsFixture.SOURCE);
+        Template other = node.template("b.cfg");
 
         assertThat(node.all()).extracting(OutputStatus::state).containsExactly(State.CHECKING, State.LIVE);
         node.model = TestModels.model(50, "redis");

@@ -192,4 +192,9 @@ public final class TestingHttpServer implements AutoCloseable {
         }
         return head.toString();
     }
+
+    /** Starts a server that answers each request with 200 and "ok". */
+    public static TestingHttpServer healthy() {
+        return answering(status(200, "ok"));
+    }
 }

@@ -207,4 +207,9 @@ final class FollowingStage implements AutoCloseable {
             throw new AssertionError(failed);
         }
     }
+
+    /** Returns why the present primary was offered. */
+    String lastProof() {
+        return told("primary_offered").getLast().event().reason().orElseThrow();
+    }
 }

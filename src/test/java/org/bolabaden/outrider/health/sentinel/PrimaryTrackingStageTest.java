@@ -44,13 +44,7 @@ class PrimaryTrackingStageTest {
                     .min(Instant::compareTo)
                     .orElseThrow();
             assertThat(offered).isBefore(named);
-            assertThat(following
-                            .told("primary_offered")
-                            .getLast()
-                            .event()
-                            .reason()
-                            .orElseThrow())
-                    .contains("sentinels voted for");
+            assertThat(following.lastProof()).contains("sentinels voted for");
             assertThat(following.awaitEvent("failover_started").event().backend())
                     .contains(old.endpoint());
             assertThat(following

@@ -73,13 +73,7 @@ class SentinelSessionsTest {
             old.kill();
 
             following.awaitOffered(fleet.awaitOtherThan(old));
-            assertThat(following
-                            .told("primary_offered")
-                            .getLast()
-                            .event()
-                            .reason()
-                            .orElseThrow())
-                    .contains("sentinels voted for");
+            assertThat(following.lastProof()).contains("sentinels voted for");
         }
     }
 
@@ -95,13 +89,7 @@ class SentinelSessionsTest {
             old.kill();
 
             following.awaitOffered(fleet.awaitOtherThan(old));
-            assertThat(following
-                            .told("primary_offered")
-                            .getLast()
-                            .event()
-                            .reason()
-                            .orElseThrow())
-                    .contains("sentinels voted for");
+            assertThat(following.lastProof()).contains("sentinels voted for");
         }
     }
 
@@ -299,13 +287,7 @@ class SentinelSessionsTest {
             old.kill();
 
             following.awaitOffered(fleet.awaitOtherThan(old));
-            assertThat(following
-                            .told("primary_offered")
-                            .getLast()
-                            .event()
-                            .reason()
-                            .orElseThrow())
-                    .contains("of 3 sentinels");
+            assertThat(following.lastProof()).contains("of 3 sentinels");
         }
     }
 

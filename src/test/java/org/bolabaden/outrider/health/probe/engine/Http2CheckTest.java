@@ -142,7 +142,7 @@ class Http2CheckTest {
 
     @Test
     void aServerOfHttp1IsAProtocolFailure() throws Exception {
-        try (TestingHttpServer old = TestingHttpServer.answering(TestingHttpServer.status(200, "ok"))) {
+        try (TestingHttpServer old = TestingHttpServer.healthy()) {
             assertThat(engine.outcome(Backends.at(old.port()).timeout(LONG).http2()))
                     .isEqualTo("protocol");
         }

@@ -30,7 +30,7 @@ class ProbeEngineTest {
     private static final Duration NEVER = Duration.ofHours(10);
     private static final Duration LONG = Duration.ofSeconds(20);
 
-    private final TestingHttpServer server = TestingHttpServer.answering(TestingHttpServer.status(200, "ok"));
+    private final TestingHttpServer server = TestingHttpServer.healthy();
     private final TestingHttpServer silent = TestingHttpServer.answering(TestingHttpServer.rawThenSilence(""));
 
     private final AtomicInteger atOnce = new AtomicInteger();

@@ -93,7 +93,7 @@ class TlsKindTest {
 
     @Test
     void aBackendOfHttpsIsCheckedInTheClearIfTheCheckSaysSo() throws Exception {
-        try (TestingHttpServer server = TestingHttpServer.answering(TestingHttpServer.status(200, "ok"))) {
+        try (TestingHttpServer server = TestingHttpServer.healthy()) {
             Backends secure = Backends.at(server.port()).timeout(LONG).url("https://localhost:" + server.port());
             assertThat(engine.outcome(secure.checkTls(HealthCheckTlsSettings.OFF)))
                     .isEqualTo("passed");
