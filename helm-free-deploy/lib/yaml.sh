@@ -26,7 +26,8 @@ outrider_on() { # DIRECTORY STEP ARGUMENT...
 
 # Prints a line such as `api: listen: 10.8.0.1:9180` for each key. The running container answers faster than a new one.
 parsed_keys() { # FILE
-    { [ -z "$ROOT" ] && docker exec -i bolabaden-outrider-1 outrider node keys <"$1" || outrider_alone node keys <"$1"; } 2>/dev/null
+    if [ -z "$ROOT" ] && docker exec -i bolabaden-outrider-1 outrider node keys <"$1" 2>/dev/null; then return; fi
+    outrider_alone node keys <"$1" 2>/dev/null
 }
 
 # Where no Outrider runs and this version's image is not built yet, the text without its comments has to do. The installer's own spelling
