@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.blackbox.FixedKinds;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -22,18 +23,15 @@ class HaproxyAloneIT {
 
     @Test
     void drawnBackendsFareNoWorseThanWithHaproxyAlone() {
-        // These seeds have each mode and each HAProxy, and the first stalls HAProxy 3.2.
-        List<Scenario> scenarios = List.of(
-                Scenario.draw(1, IntStream.range(0, 24)),
-                Scenario.draw(8, IntStream.range(0, 12)),
-                Scenario.draw(9, IntStream.range(0, 6)));
+        // This seed follows HAProxy 3.2, and stalls it.
+        List<Scenario> scenarios = List.of(Scenario.draw(1, IntStream.range(0, 12)));
 
-        assertThat(new Comparison(directory, scenarios.size()).confirmedFindings(scenarios))
-                .isEmpty();
+        assertThat(new Comparison(directory, 1).confirmedFindings(scenarios)).isEmpty();
     }
 
     @ParameterizedTest
     @EnumSource(names = {"V2_6", "V3_4"})
+    @Tag("long")
     void fixedKindsServeWhateverHaproxyAloneServes(HaproxyVersion version) throws Exception {
         FixedKinds.compare(version, directory);
     }

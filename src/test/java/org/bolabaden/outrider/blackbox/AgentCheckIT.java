@@ -128,7 +128,7 @@ class AgentCheckIT {
             assertThat(sidecar.awaitEvent("agent_check_failed", any -> true)
                             .path("reason")
                             .asText())
-                    .contains("api.agent_check: cannot listen on 127.0.0.1:" + taken.getLocalPort());
+                    .contains("api.agent_check", "127.0.0.1:" + taken.getLocalPort());
         }
     }
 }

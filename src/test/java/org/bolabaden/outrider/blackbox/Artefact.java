@@ -12,7 +12,7 @@ import org.bolabaden.outrider.released.ReleasedProgram;
 public final class Artefact {
     /**
      * Tags the tests that {@code ./verify --all} runs on the JVM build as well as on the native executable. They cover
-     * start, stop, checks, the API, rendering and driving HAProxy. The rest is the same code in both builds.
+     * start, stop and the API, and {@link #EVERYDAY} adds rendering and driving the proxies. The rest is the same code in both builds.
      */
     public static final String BOTH = "both";
 

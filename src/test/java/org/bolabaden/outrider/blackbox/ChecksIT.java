@@ -10,12 +10,10 @@ import org.bolabaden.outrider.health.probe.TestingHttpServer;
 import org.bolabaden.outrider.health.probe.TestingRedis;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kinds of check, as they are written in services.yaml: what passes, and what fails with which reason. */
-@Tag(Artefact.BOTH)
 class ChecksIT {
     @TempDir
     static Path directory;

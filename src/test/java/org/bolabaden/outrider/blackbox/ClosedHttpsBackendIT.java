@@ -10,11 +10,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Maintenance mode for a container that speaks HTTPS, where Traefik sends all clients over one HTTP/2 connection. */
 @GuardsOrWrites
+@Tag("long")
 class ClosedHttpsBackendIT {
     private static final String HOST = "office.example.org";
 

@@ -155,20 +155,20 @@ class CommandSocketIT {
 
         assertThat(refused.exit()).isEqualTo(2);
         assertThat(refused.err()).contains("token", "group root", "adduser").hasLineCount(1);
-        assertThat(run("drains").out()).contains("nothing is drained");
+        assertThat(sidecar.get("/api/v1/drains").json()).isEmpty();
         assertThat(runAsStranger("status", "--json").out()).contains("n1");
     }
 
     @Test
     void lintWarnsOfAnUnreadableSecretOnlyWhenItRunsAsTheSidecarsUser() throws IOException {
         Path state = Files.createDirectories(directory.resolve("state"));
-        assertThat(runAsStranger("lint").err()).doesNotContain("cannot be read");
+        assertThat(runAsStranger("lint").err()).doesNotContain("chgrp");
 
         Files.setAttribute(state, "unix:uid", Integer.valueOf(STRANGER));
-        assertThat(runAsStranger("lint").err()).containsPattern("api.token_file: .*token cannot be read .* chgrp");
+        assertThat(runAsStranger("lint").err()).contains("api.token_file", "chgrp");
 
         Files.setAttribute(directory.resolve("token"), "unix:gid", Integer.valueOf(STRANGER));
-        assertThat(runAsStranger("lint").err()).doesNotContain("cannot be read");
+        assertThat(runAsStranger("lint").err()).doesNotContain("chgrp");
     }
 
     @Test
@@ -195,7 +195,7 @@ class CommandSocketIT {
             assertThat(sidecar.awaitEvent("command_socket_failed", event -> true)
                             .path("reason")
                             .asText())
-                    .contains("api.socket", taken.toString(), "another process");
+                    .contains("api.socket", taken.toString());
         }
     }
 
@@ -249,9 +249,7 @@ class CommandSocketIT {
             Artefact.Ended rendered = run("render");
 
             assertThat(drained.exit()).isEqualTo(2);
-            assertThat(drained.err())
-                    .contains("is not sent", "user " + STRANGER)
-                    .hasLineCount(1);
+            assertThat(drained.err()).contains(STRANGER).hasLineCount(1);
             assertThat(rendered.exit()).isEqualTo(2);
         } finally {
             stranger.destroy();

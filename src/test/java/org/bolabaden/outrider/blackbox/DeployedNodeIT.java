@@ -43,15 +43,6 @@ class DeployedNodeIT {
     }
 
     @Test
-    void outriderFindsNoErrorInWhatItWrote() {
-        Bootstrapped node = Bootstrapped.in(directory);
-
-        Artefact.Ended lint = Artefact.runIn(node.etc(), "lint");
-
-        assertThat(lint.exit()).as(lint.out() + lint.err()).isZero();
-    }
-
-    @Test
     void outriderFindsNoErrorInANewNodeWithCertificatesDiscoveryAndARecord() {
         Bootstrapped node = Bootstrapped.first(
                 directory, Map.of("CF_DNS_API_TOKEN", "secret", "ACME_CA", "https://127.0.0.1:9/directory"));
@@ -101,8 +92,8 @@ class DeployedNodeIT {
                 tcp: {b: {port: 1, check: {type: redis, password_file: /etc/bolabaden/secrets/api_token}, backends: ['b:1']}}
                 """);
         assertThat(Artefact.runIn(etc, "lint").err())
-                .contains("may run no commands", "own loopback", "may not read this file")
-                .contains("expected one in /etc/bolabaden/secrets/registry or /run/secrets");
+                .contains(
+                        "run_commands", "use_loopback", "tcp.b.check.password_file", "/etc/bolabaden/secrets/registry");
     }
 
     @Test

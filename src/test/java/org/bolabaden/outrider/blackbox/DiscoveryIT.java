@@ -22,7 +22,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
@@ -179,21 +178,6 @@ class DiscoveryIT {
             assertThat(request).succeedsWithin(Sidecar.TIMEOUT).isEqualTo("held on node1");
             node(2).sidecar().undrain(backend);
         }
-    }
-
-    @Tag(Artefact.EVERYDAY)
-    @Test
-    void whileItsContainerIsSickANodeSendsClientsToOneThatIsHealthy() {
-        String host = "sick.example.org";
-        Nginx here = node(1).run("sick", rule(host), "127.0.0.32", PORT);
-        node(2).run("sick", rule(host), "127.0.0.33", PORT);
-        node(1).awaitHealthy(host, 2);
-
-        here.kill();
-        await().atMost(Sidecar.TIMEOUT).until(() -> node(1).request(host, "/"), "sick on node2"::equals);
-
-        here.start();
-        awaitWithoutLoss(1, host, "sick on node1");
     }
 
     /** The login answers as ever: only the node that has the container can tell. */

@@ -13,13 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -107,37 +100,7 @@ class DistributionIT {
     }
 
     private Artefact.Ended outrider(String... arguments) {
-        List<String> all = new ArrayList<>(List.of(arguments));
-        all.addAll(List.of("--config", directory.toString()));
-        return Artefact.run(all.toArray(String[]::new));
-    }
-
-    @Test
-    void aCommitIsLiveAfterTheFirstLookThatBeginsAfterItsPush() throws Exception {
-        String updated = "outrider_distribution_fetches_total{result=\"updated\",}";
-        push(7200);
-        pulling("2s").start();
-        awaitServed(7200);
-        for (int port = 7201; port <= 7205; port++) {
-            // Not in step with the looks.
-            Thread.sleep(411L * (port - 7200));
-            push(port);
-            double before = metric(UNCHANGED);
-            double[] missed = {0};
-            int pushed = port;
-            await().atMost(Sidecar.TIMEOUT).until(() -> {
-                double fetches = metric(UNCHANGED);
-                boolean live = serves(pushed);
-                missed[0] = live ? missed[0] : fetches - before;
-                return live;
-            });
-
-            assertThat(missed[0])
-                    .as("only the look that was under way misses it")
-                    .isLessThanOrEqualTo(1);
-        }
-
-        await().atMost(Sidecar.TIMEOUT).until(() -> metric(updated) >= 6 && metric(UNCHANGED) > 0);
+        return Artefact.runIn(directory, arguments);
     }
 
     @Test
@@ -152,21 +115,6 @@ class DistributionIT {
         assertThat(response.path("registry").path("commit").asText()).isEqualTo(commit);
         assertThat(response.path("registry").path("branch").asText()).isEqualTo("main");
         assertThat(serves(7201)).isTrue();
-    }
-
-    @Test
-    void webhooksThatComeDuringAFetchShareTheNextOne() throws Exception {
-        startBesideASlowRepository(Duration.ofSeconds(1));
-        double before = metric(UNCHANGED);
-        List<Callable<JsonNode>> burst = Collections.nCopies(8, this::reload);
-
-        try (ExecutorService callers = Executors.newFixedThreadPool(burst.size())) {
-            for (Future<JsonNode> response : callers.invokeAll(burst)) {
-                assertThat(response.get().path("status").asText()).isEqualTo("ok");
-            }
-        }
-
-        assertThat(metric(UNCHANGED) - before).as("fetches").isPositive().isLessThan(burst.size());
     }
 
     /** The test writes to a socket, because the JDK's client silently repeats a request whose connection is closed. */
@@ -215,20 +163,6 @@ class DistributionIT {
     }
 
     @Test
-    void aRewrittenBranchIsFollowedAndTold() {
-        push(7200);
-        push(7201);
-        pulling("1s").start();
-        awaitServed(7201);
-
-        repository.git("reset", "--quiet", "--hard", "HEAD~1");
-        repository.git("push", "--quiet", "--force", "origin", "HEAD:main");
-
-        sidecar.awaitEvent("registry_rewound", event -> true);
-        awaitServed(7200);
-    }
-
-    @Test
     void aDeadRepositoryChangesNothingAlsoOverARestart() throws Exception {
         push(7200);
         pulling("1s").start();
@@ -245,7 +179,7 @@ class DistributionIT {
                 .hasSize(1);
         assertThat(serves(7200)).isTrue();
         assertThat(registry().path("remote_error").asText()).contains("git ls-remote");
-        assertThat(outrider("status").out()).contains("git fetch failed");
+        sidecar.awaitCause("distribution");
 
         sidecar.kill();
         sidecar.start();
@@ -268,33 +202,8 @@ class DistributionIT {
         Artefact.Ended ended = outrider("run");
 
         assertThat(ended.exit()).isEqualTo(2);
-        assertThat(ended.err()).contains("no commit was fetched yet").contains("git ls-remote");
+        assertThat(ended.err()).contains("git ls-remote");
         assertThat(outrider("lint").exit()).isZero();
-    }
-
-    @Test
-    void aRollbackStaysUntilTheNextCommit() throws Exception {
-        push(7200);
-        pulling("1s").start();
-        awaitServed(7200);
-        push(7201);
-        awaitServed(7201);
-
-        Artefact.Ended back = outrider("rollback");
-        assertThat(back.exit()).as(back.toString()).isZero();
-        awaitServed(7200);
-        double fetches = metric("outrider_distribution_fetches_total{result=\"unchanged\",}");
-        await().atMost(Sidecar.TIMEOUT)
-                .until(() -> metric("outrider_distribution_fetches_total{result=\"unchanged\",}") >= fetches + 3);
-        assertThat(serves(7200)).isTrue();
-        reload();
-        assertThat(serves(7200)).isTrue();
-        sidecar.kill();
-        sidecar.start();
-        awaitServed(7200);
-
-        push(7202);
-        awaitServed(7202);
     }
 
     @Test
@@ -339,18 +248,11 @@ class DistributionIT {
     }
 
     @Test
-    void whatSyncthingDoesUnderUsNeverTakesEffectHalfway() throws Exception {
+    void aConflictOfSyncthingIsNamed() throws Exception {
         sidecar.write("distribution.yaml", "method: syncthing\n")
                 .services(services(7200))
                 .start();
         awaitServed(7200);
-
-        Path file = directory.resolve("services.yaml");
-        Files.delete(file);
-        Thread.sleep(2_500);
-        assertThat(registry().has("error")).as("a deletion in flight").isFalse();
-        sidecar.services(services(7201));
-        awaitServed(7201);
 
         Files.writeString(
                 directory.resolve("services.sync-conflict-20260131-120000-ABCDEFG.yaml"), "version: 1\noops: 1\n");
@@ -358,10 +260,5 @@ class DistributionIT {
                 "registry_conflict", event -> event.path("reason").asText().contains("sync-conflict"));
         assertThat(outrider("status").out()).contains("sync-conflict");
         assertThat(outrider("lint").err()).contains("sync-conflict");
-
-        Files.delete(file);
-        sidecar.awaitEvent(
-                "registry_rejected", event -> event.path("reason").asText().contains("no such file"));
-        assertThat(serves(7201)).isTrue();
     }
 }

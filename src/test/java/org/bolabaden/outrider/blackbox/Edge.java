@@ -22,13 +22,9 @@ final class Edge implements AutoCloseable {
     private Process process;
 
     Edge(HaproxyVersion version, Path... files) {
-        this(version, sockets(), List.of(files));
-    }
-
-    private Edge(HaproxyVersion version, Path sockets, List<Path> files) {
         this.version = version;
-        this.sockets = sockets;
-        this.files = List.copyOf(files);
+        this.sockets = sockets();
+        this.files = List.of(files);
     }
 
     /** Returns a new directory whose path is short enough for a socket. */
@@ -41,11 +37,6 @@ final class Edge implements AutoCloseable {
         } catch (IOException failed) {
             throw new AssertionError(failed);
         }
-    }
-
-    /** Returns a new HAProxy, not yet started, with the same sockets and these files. */
-    Edge with(Path... others) {
-        return new Edge(version, sockets, List.of(others));
     }
 
     /** The process id of its master. */

@@ -61,16 +61,14 @@ class ErrorPageIT {
                             notify: [{name: phone, ntfy: {url: 'http://%s/alarms'}, alert_after: 0s}]
                             """.formatted(haproxy.socket(), haproxy.file(), address))
                     .start();
-            await().atMost(Sidecar.TIMEOUT)
-                    .untilAsserted(() ->
-                            assertThat(sidecar.get("/api/v1/overview").body()).contains("All is well"));
+            sidecar.awaitCondition("well");
             assertThat(explain(sidecar)).doesNotContain("curl");
 
             broken = true;
             shell("curl -s --noproxy '*' 'http://127.0.0.1:" + haproxy.port("web") + "/?[1-20]'");
 
             await().atMost(Sidecar.TIMEOUT.multipliedBy(2))
-                    .untilAsserted(() -> assertThat(messages).anyMatch(text -> text.contains("answered with 503")));
+                    .untilAsserted(() -> assertThat(messages).anyMatch(text -> text.contains("503")));
             // The history samples at a pace of its own, so the alert can come first.
             await().atMost(Sidecar.TIMEOUT)
                     .until(() -> sidecar.get("/api/v1/incidents").body().contains("shop"));

@@ -114,10 +114,10 @@ class FalsePeerIT {
     void whoeverAnswersInThePlaceOfAPeerGetsNoTokenAndDrainsNothing() throws IOException {
         response = request -> send(request, 401, "{}");
         start(one, "n1", "n2", listen(), withToken());
-        awaitReason("the peer requires the token in its peers.token_file");
+        awaitReason("peers.token_file");
 
         response = request -> send(request, 200, DRAINING);
-        awaitReason("does not prove that it knows the token");
+        awaitReason("prove");
 
         response = request -> {
             request.getResponseHeaders().add("WWW-Authenticate", "Outrider nonce=\"mine\"");

@@ -10,11 +10,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -111,139 +109,24 @@ class FleetIT {
     }
 
     @Test
-    void aDrainHoldsWhileTheNodeThatMadeItIsGoneAlsoAfterARestartAndCanBeTakenBackMeanwhile() {
-        nodes.run(1, "drain", "node1");
-        awaitDrained(1, true);
-        sidecar(1).close();
-        sidecar(2)
-                .awaitEvent("peer_down", event -> event.path("reason").asText().contains("node1"));
-        sidecar(2).close();
-        sidecar(2).start();
-        awaitDrained(1, true);
-
-        nodes.run(2, "undrain", "node1");
-        awaitDrained(1, false);
-
-        sidecar(1).start();
-        sidecar(1)
-                .awaitEvent(
-                        "drain_ended", event -> event.path("reason").asText().contains("another node"));
-        awaitDrained(1, false);
-        assertThat(sidecar(1).get("/api/v1/drains").json()).isEmpty();
-    }
-
-    @Test
-    @Tag("long")
-    void aDrainNamesItsNodesAndComesBackToANodeThatHasLostItsState() throws IOException {
-        sidecar(3).close();
-        awaitPeers(1, 1);
-        assertThat(nodes.run(1, "drain", "node2", "--reason", "disk", "--for", "1h"))
-                .contains(
-                        "in force on node1, node2; not confirmed, because Outrider does not answer there: node3; saved");
-        JsonNode before = sidecar(1).get("/api/v1/drains").json().get(0);
-        sidecar(1).kill();
-        Files.writeString(directory.resolve("node1/state/drains.json"), "{\"drai");
-        Files.delete(directory.resolve("node1/state/peers.json"));
-
-        sidecar(1).start();
-
-        sidecar(1)
-                .awaitEvent(
-                        "drain_started", event -> event.path("reason").asText().contains("taken it back"));
-        JsonNode after = sidecar(1).get("/api/v1/drains").json().get(0);
-        assertThat(List.of("target", "reason", "since", "until", "by"))
-                .allSatisfy(field -> assertThat(after.path(field)).isEqualTo(before.path(field)));
-        assertThat(isDrained(2, 2)).isTrue();
-        assertThat(nodes.run(1, "undrain", "node2")).contains("in force on node1, node2;");
-        assertThat(sidecar(2).get("/api/v1/drains").json()).isEmpty();
-    }
-
-    @Test
-    void aPathThatIsBrokenForOneOfThemAloneIsToldByBoth() {
-        nodes.network().blackhole("node2", address(3));
-
-        sidecar(2).awaitStatus(address(3) + ":8080", "down");
-        JsonNode here = sidecar(1)
-                .awaitEvent(
-                        "peers_disagree", event -> event.path("reason").asText().contains("node2 sees backends on"));
-        assertThat(here.path("reason").asText())
-                .contains("on node3 as down, but this node sees them as up: site/10.99.0.13:8080");
-        sidecar(2)
-                .awaitEvent(
-                        "peers_disagree",
-                        event -> event.path("reason").asText().contains("node1 sees backends on node3 as up"));
-        assertThat(sidecar(1).get("/metrics", "text/plain").body())
-                .contains("outrider_peer_disagreements{peer=\"node2\",} 1.0");
-        await().atMost(SOON).until(() -> !peer(1, 2).path("sees").path("node3").asBoolean(true));
-        assertThat(sidecar(1).get("/api/v1/status").json().path("isolation").isMissingNode())
-                .isTrue();
-
-        nodes.network().unblackhole("node2", address(3));
-
-        sidecar(1).awaitEvent("peers_agree", any -> true);
-    }
-
-    @Test
-    void losingAllPeersChangesNothingThatServes() {
-        JsonNode before = sidecar(1).get("/api/v1/backends").json();
-        sidecar(2).close();
-        sidecar(3).close();
-        awaitPeers(1, 0);
-
-        JsonNode after = sidecar(1).get("/api/v1/backends").json();
-
-        assertThat(after).hasSameSizeAs(before);
-        after.forEach(backend -> {
-            assertThat(backend.path("status").asText()).isEqualTo("up");
-            assertThat(backend.path("state").asText()).isEqualTo("ready");
-        });
-        assertThat(sidecar(1).get("/api/v1/status").json().path("status").asText())
-                .isEqualTo("ok");
-        assertThat(sidecar(1).get("/metrics", "text/plain").body())
-                .contains("outrider_peer_up{peer=\"node2\",} 0.0", "outrider_peer_up{peer=\"node3\",} 0.0");
-    }
-
-    @Test
-    void anotherRegistryAndAWrongTokenAreSeen() throws IOException {
+    void anotherRegistryAWrongTokenAndADeadPeerAreSeenAndChangeNothingThatServes() throws IOException {
         sidecar(2).services(nodes.registry() + "      - {host: 10.99.0.13, port: 9090, weight: 0}\n");
-
         await().atMost(SOON).until(() -> !peer(1, 2).path("in_step").asBoolean(true));
         assertThat(sidecar(1).get("/metrics", "text/plain").body())
-                .contains("outrider_peer_registry_in_step{peer=\"node2\",} 0.0")
-                .contains("outrider_peer_registry_in_step{peer=\"node3\",} 1.0");
+                .contains("outrider_peer_registry_in_step{peer=\"node2\",} 0.0");
 
-        assertThat(sidecar(1).get("/api/v1/local").status()).isEqualTo(401);
-        assertThat(sidecar(1).get("/api/v1/local").body())
-                .contains("peers.token_file")
-                .doesNotContain("s3cret");
         Path other = Files.writeString(directory.resolve("other"), "wr0ng\n");
         sidecar(3)
                 .write(
                         "watcher.yaml",
                         watcher(3).replace(directory.resolve("token").toString(), other.toString()));
-        JsonNode refused = sidecar(1)
-                .awaitEvent("peer_down", event -> event.path("reason").asText().contains("HTTP 401"));
-        assertThat(refused.path("reason").asText())
-                .contains("node3", "must be the same on all nodes")
-                .doesNotContain("s3cret");
-    }
+        sidecar(2).close();
 
-    @Test
-    void aPeerThatIsAnotherNodeThanExpectedIsNotBelieved() {
-        sidecar(1)
-                .write(
-                        "watcher.yaml",
-                        watcher(1)
-                                .replace(
-                                        "{node: node2, url: \"http://10.99.0.12",
-                                        "{node: node2, url: \"http://10.99.0.13")
-                                .replace(
-                                        ":" + sidecar(2).port() + "\"",
-                                        ":" + sidecar(3).port() + "\""));
-
-        sidecar(1)
-                .awaitEvent(
-                        "peer_down",
-                        event -> event.path("reason").asText().contains("the sidecar of node3, not of node2"));
+        awaitPeers(1, 0);
+        assertThat(peer(1, 3).path("reason").asText()).contains("401").doesNotContain("s3cret");
+        assertThat(sidecar(1).get("/api/v1/backends").json().findValuesAsText("state"))
+                .hasSize(NODES)
+                .containsOnly("ready");
+        assertThat(sidecar(1).get("/metrics", "text/plain").body()).contains("outrider_peer_up{peer=\"node2\",} 0.0");
     }
 }

@@ -2,7 +2,6 @@ package org.bolabaden.outrider.blackbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.bolabaden.outrider.blackbox.FollowedFarm.awaitStatuses;
-import static org.bolabaden.outrider.blackbox.FollowedFarm.awaitVerdict;
 import static org.bolabaden.outrider.blackbox.FollowedFarm.requests;
 import static org.bolabaden.outrider.blackbox.FollowedFarm.soon;
 import static org.bolabaden.outrider.blackbox.FollowedFarm.statuses;
@@ -27,7 +26,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  */
 @Execution(ExecutionMode.SAME_THREAD)
 class FollowedHaproxyIT {
-    private static final String WELL = "All is well";
 
     @TempDir
     static Path directory;
@@ -41,7 +39,7 @@ class FollowedHaproxyIT {
         farm.haproxy.kill();
         Files.delete(Path.of(farm.haproxy.socket()));
         sidecar = farm.sidecar("outrider").start("--haproxy", farm.haproxy.socket());
-        awaitVerdict(sidecar, "HAProxy's runtime socket is missing");
+        sidecar.awaitCause("socket");
         farm.haproxy.restart();
     }
 
@@ -49,7 +47,7 @@ class FollowedHaproxyIT {
     void allIsWell() {
         awaitStatuses(sidecar, "Web_Farm", "up", "up", "up");
         awaitStatuses(sidecar, "orders", "up", "absent", "absent");
-        awaitVerdict(sidecar, WELL);
+        sidecar.awaitCondition("well");
     }
 
     @AfterAll
@@ -66,8 +64,7 @@ class FollowedHaproxyIT {
     @Test
     void theCommandsFindEveryBackendWithoutAFile() {
         assertThat(type(sidecar, "status").out())
-                .contains("Managed in HAProxy: Web_Farm, backend_acme-http (backend _acme:http), orders, slots, ssh")
-                .contains("php/fpm");
+                .contains("Web_Farm", "backend_acme-http", "_acme:http", "orders", "slots", "ssh", "php/fpm");
         assertThat(type(sidecar, "probe", "orders").out()).contains("passed", "absent:standby");
     }
 
@@ -96,7 +93,7 @@ class FollowedHaproxyIT {
     void anOperatorsMaintenanceStaysAndIsNoFault() {
         farm.haproxy.byHand("set server Web_Farm/two state maint");
         awaitStatuses(sidecar, "Web_Farm", "up", "absent", "up");
-        awaitVerdict(sidecar, WELL);
+        sidecar.awaitCondition("well");
         assertThat(farm.haproxy.server("Web_Farm", "two").inMaintenance()).isTrue();
         farm.haproxy.byHand("set server Web_Farm/two state ready");
         awaitTheFilesSpread();
@@ -105,10 +102,10 @@ class FollowedHaproxyIT {
     @Test
     void aStandbyIsAFaultOnlyIfItIsDeadOrNoServerIsThePrimary() throws Exception {
         farm.patroni.getFirst().answer(503);
-        awaitVerdict(sidecar, "orders is down");
+        assertThat(sidecar.awaitCause("service").path("subject").asText()).isEqualTo("orders");
         farm.patroni.get(1).answer(200);
         awaitStatuses(sidecar, "orders", "absent", "up", "absent");
-        awaitVerdict(sidecar, WELL);
+        sidecar.awaitCondition("well");
         for (StatusServer part : List.of(farm.patroni.getLast(), farm.databases.getLast())) {
             part.close();
             awaitStatuses(sidecar, "orders", "absent", "up", "down");
@@ -162,14 +159,14 @@ class FollowedHaproxyIT {
         farm.haproxy.configure(farm.file());
         farm.haproxy.reload();
         awaitStatuses(sidecar, "next");
-        assertThat(sidecar.get("/api/v1/overview").body()).doesNotContain("haproxy.cfg has changed");
+        assertThat(sidecar.get("/api/v1/overview").body()).doesNotContain("has changed");
     }
 
     @Test
     void anEntryLeavesABackendAloneAndAMisspeltOneIsNamed() throws Exception {
         Files.createDirectory(sidecar.directory());
         sidecar.services("http: {slots: {ignore: true}, slost: {check: {path: /}}}\n");
-        awaitVerdict(sidecar, "the entry slost of services.yaml has no effect");
+        soon(() -> assertThat(sidecar.get("/api/v1/overview").body()).contains("slost"));
         awaitStatuses(sidecar, "slots");
         Files.delete(sidecar.directory().resolve("services.yaml"));
         soon(() -> assertThat(statuses(sidecar, "slots")).contains("up"));

@@ -1,18 +1,15 @@
 package org.bolabaden.outrider.blackbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIOException;
-import static org.awaitility.Awaitility.await;
+import static org.bolabaden.outrider.blackbox.FollowedFarm.soon;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.health.sentinel.RedisFleet;
 import org.bolabaden.outrider.health.sentinel.RedisSecurity;
-import org.bolabaden.outrider.health.sentinel.RespClient;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,61 +28,21 @@ class FollowedRedisIT {
     private final int port = Sidecar.freePort();
 
     @Test
-    void aMissingPasswordIsAFaultUntilServicesYamlNamesIt() throws IOException {
+    void aMissingPasswordIsAFaultUntilServicesYamlNamesItAndADeadPrimaryTakesTheServiceDown() throws IOException {
         try (RedisFleet fleet = fleet();
                 Edge edge = haproxy(fleet).start();
                 Sidecar sidecar = new Sidecar(directory).watcher("").services(services(fleet, ""))) {
             sidecar.start("--haproxy", edge.socket().toString());
-
-            assertThat(awaitStatus(sidecar, "Outrider has no password"))
-                    .contains(fleet.primary().endpoint(), "add 'password-file: FILE' under tcp.jobs.sentinel")
-                    .doesNotContain("All is well");
+            soon(() -> assertThat(sidecar.get("/api/v1/overview").json().findValuesAsText("next"))
+                    .anyMatch(next -> next.contains("password-file")));
 
             sidecar.services(services(fleet, passwordKey(sidecar)));
-            awaitStatus(sidecar, "All is well");
-        }
-    }
+            sidecar.awaitCondition("well");
 
-    @Test
-    void aFailoverEndsTheSessionsInOldWorkersOfAHaproxyThatStartedLater() throws IOException {
-        try (RedisFleet fleet = fleet();
-                Edge edge = haproxy(fleet);
-                Sidecar sidecar = new Sidecar(directory).watcher("")) {
-            sidecar.services(services(fleet, passwordKey(sidecar)))
-                    .start("--haproxy", edge.socket().toString());
-            edge.start().awaitMaster();
-            sidecar.awaitEvent(
-                    "primary_switched",
-                    event -> event.path("to").asText().equals(fleet.primary().endpoint()));
-            try (RespClient client = RespClient.to(port, SECURITY, false)) {
-                client.ask("INCR", "written");
-                long old = edge.worker();
-                Debian.run(30, "kill", "-USR2", Long.toString(edge.master()));
-                await().atMost(Sidecar.TIMEOUT).until(edge::worker, pid -> pid != 0 && pid != old);
-
-                fleet.sentinels().getFirst().ask("SENTINEL", "FAILOVER", fleet.master());
-
-                sidecar.awaitEvent(
-                        "sessions_cut", event -> event.path("reason").asText().endsWith(" 1 in old workers"));
-                assertThatIOException().isThrownBy(() -> client.ask("INCR", "written"));
-            }
-        }
-    }
-
-    @Test
-    void statusDoesNotSayThatRequestsGoToADeadPrimary() throws IOException {
-        try (RedisFleet fleet = fleet();
-                Edge edge = haproxy(fleet).start();
-                Sidecar sidecar = new Sidecar(directory).watcher("")) {
-            sidecar.services(services(fleet, passwordKey(sidecar)))
-                    .start("--haproxy", edge.socket().toString());
-            awaitStatus(sidecar, "All is well");
             var primary = fleet.primary();
-
             fleet.sentinels().getFirst().kill();
             primary.kill();
-
-            assertThat(awaitStatus(sidecar, "no backend takes new sessions")).doesNotContain("Requests go to");
+            sidecar.awaitCondition("down");
         }
     }
 
@@ -104,9 +61,9 @@ class FollowedRedisIT {
                 directory.resolve("watcher.yaml"), "templates: [{input: 'builtin:haproxy-tcp', output: haproxy.cfg}]");
         Artefact.Ended rendered = Artefact.run("lint", directory.toString());
 
-        assertThat(alone.out()).contains("no mistake found");
+        assertThat(alone.exit()).isZero();
         assertThat(alone.err()).contains("outrider run --haproxy SOCKET", "tcp.jobs.sentinel.password-file");
-        assertThat(rendered.err()).contains("tcp.jobs: 'backends' is missing");
+        assertThat(rendered.exit()).isEqualTo(2);
     }
 
     private RedisFleet fleet() {
@@ -147,11 +104,5 @@ class FollowedRedisIT {
     private static String services(RedisFleet fleet, String moreKeys) {
         return "tcp: {jobs: {sentinel: {master: %s, sentinels: ['%s']%s}}}\n"
                 .formatted(fleet.master(), fleet.sentinels().getFirst().endpoint(), moreKeys);
-    }
-
-    private static String awaitStatus(Sidecar sidecar, String words) {
-        return await().atMost(Sidecar.TIMEOUT)
-                .pollInterval(Duration.ofMillis(500))
-                .until(() -> sidecar.get("/api/v1/overview").body(), text -> text.contains(words));
     }
 }

@@ -15,13 +15,13 @@ import java.util.stream.Stream;
  * @param descriptors the number of open file descriptors
  * @param residentKib the resident memory
  */
-record Footprint(long threads, long descriptors, long residentKib) {
+record Footprint(long threads, long descriptors) {
     // Allows for threads that end when idle, and for the connections of checks in flight.
     private static final long SLACK = 20;
 
     static Footprint of(Sidecar sidecar) {
         Path process = Path.of("/proc/" + sidecar.pid());
-        return new Footprint(entries(process.resolve("task")), entries(process.resolve("fd")), kib(process, "VmRSS:"));
+        return new Footprint(entries(process.resolve("task")), entries(process.resolve("fd")));
     }
 
     /** Returns how far the resident memory is below its peak. */

@@ -17,8 +17,8 @@ import org.bolabaden.outrider.support.http.PlainHttpServer;
 final class GitHttp implements AutoCloseable {
     private final PlainHttpServer server;
     private final Path root;
-    private volatile String password;
-    private volatile Runnable beforePost = () -> {};
+    private final String password;
+
     private final List<String> refused = new CopyOnWriteArrayList<>();
 
     GitHttp(Path root, String password) throws IOException {
@@ -31,11 +31,6 @@ final class GitHttp implements AutoCloseable {
         return "http://127.0.0.1:" + server.port() + "/" + repository;
     }
 
-    /** The token expires in the middle of git's next command: after its first request, and before its second. */
-    void wantsFromTheNextPostOn(String other) {
-        beforePost = () -> password = other;
-    }
-
     /** The credentials that were turned down. */
     List<String> refused() {
         return refused;
@@ -43,9 +38,6 @@ final class GitHttp implements AutoCloseable {
 
     private void answer(HttpExchange exchange) throws IOException {
         try (exchange) {
-            if (exchange.getRequestMethod().equals("POST")) {
-                beforePost.run();
-            }
             Optional<String> given = Optional.ofNullable(
                             exchange.getRequestHeaders().getFirst("Authorization"))
                     .map(header -> new String(

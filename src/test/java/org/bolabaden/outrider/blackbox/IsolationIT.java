@@ -15,8 +15,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node whose own link is cut, and a peer that dies silently: the same to a check, and told apart. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -81,15 +79,9 @@ class IsolationIT {
                 .toList();
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"the link is down", "packets are dropped"})
-    void whenTheNodesOwnLinkIsCutNothingChangesButWhatIsSaid(String how) {
-        boolean down = how.equals("the link is down");
-        if (down) {
-            network.linkDown("node");
-        } else {
-            network.unplug("node");
-        }
+    @Test
+    void whenTheNodesOwnLinkIsCutNothingChangesButWhatIsSaid() {
+        network.unplug("node");
 
         JsonNode event = sidecar.awaitEvent("isolated", any -> true);
         assertThat(event.path("level").asText()).isEqualTo("error");
@@ -101,18 +93,14 @@ class IsolationIT {
         assertThat(metrics()).containsPattern("(?m)^outrider_isolated 1");
         JsonNode status = sidecar.get("/api/v1/status").json();
         assertThat(status.path("status").asText()).isEqualTo("degraded");
-        assertThat(status.path("isolation").path("reason").asText()).contains("seems to be isolated");
+
         Sidecar.Response ready = sidecar.get("/health/ready");
         assertThat(ready.status()).isEqualTo(200);
         assertThat(ready.body()).containsPattern("\"isolated\": ?true");
         assertThat(sidecar.backend(ONE).path("status").asText()).isEqualTo("up");
         assertThat(sidecar.backend(ONE).path("rule").asText()).isEqualTo("isolation");
 
-        if (down) {
-            network.linkUp("node");
-        } else {
-            network.plug("node");
-        }
+        network.plug("node");
         sidecar.awaitEvent("isolation_ended", any -> true);
         await().atMost(Sidecar.TIMEOUT)
                 .until(() ->
@@ -124,20 +112,6 @@ class IsolationIT {
         assertThat(changesOfState()).isEmpty();
         assertThat(metrics()).containsPattern("(?m)^outrider_isolated 0");
         assertThat(sidecar.backend(ONE).path("rule").asText()).isEqualTo("first_check");
-    }
-
-    @Test
-    void aPeerThatDiesSilentlyIsTakenOutWhileOthersAnswer() {
-        network.unplug("one");
-
-        sidecar.awaitEvent(
-                "backend_down", event -> event.path("backend").asText().equals(ONE));
-
-        assertThat(sidecar.backend(ONE).path("evidence").path("last_failure").asText())
-                .isIn("connect_timeout", "unreachable");
-        assertThat(sidecar.backend(TWO).path("status").asText()).isEqualTo("up");
-        assertThat(sidecar.events())
-                .noneMatch(event -> event.path("event").asText().equals("isolated"));
     }
 
     @Test

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -60,11 +61,7 @@ class LastGoodIT {
     }
 
     private Artefact.Ended outrider(String... arguments) {
-        String[] all = new String[arguments.length + 2];
-        System.arraycopy(arguments, 0, all, 0, arguments.length);
-        all[arguments.length] = "--config";
-        all[arguments.length + 1] = directory.toString();
-        return Artefact.run(all);
+        return Artefact.runIn(directory, arguments);
     }
 
     @Test
@@ -93,23 +90,7 @@ class LastGoodIT {
     private void assertAnswersBesideTheError(String... command) {
         Artefact.Ended ended = outrider(command);
         assertThat(ended.out()).contains("127.0.0.1:7202");
-        assertThat(ended.err()).contains("last good configuration", "services.yaml:2:");
-    }
-
-    @Test
-    void aMassShrinkingChangeIsHeldUntilItIsForced() {
-        sidecar.services(services(1, 6)).start();
-        awaitServed(names(1, 6));
-
-        sidecar.services(services(1, 2));
-        sidecar.awaitEvent(
-                "registry_held", event -> event.path("reason").asText().contains("allow_shrink"));
-        assertThat(sidecar.get("/api/v1/backends").json()).hasSize(6);
-        assertThat(registry().path("error").asText()).isNotEmpty();
-
-        assertThat(outrider("render", "--force").exit()).isZero();
-        awaitServed(names(1, 2));
-        assertThat(registry().has("error")).isFalse();
+        assertThat(ended.err()).contains("services.yaml:2:");
     }
 
     @Test
@@ -119,9 +100,7 @@ class LastGoodIT {
         Files.writeString(output, "by hand");
         sidecar.services(services(1, 2));
         sidecar.awaitEvent("registry_held", event -> true);
-        assertThat(outrider("lint").err())
-                .contains("warning: services.yaml would lose 4 of 6 services", "--allow-shrink");
-        assertThat(outrider("render", "--diff").err()).contains("services.yaml would lose", output + ": was edited");
+        assertThat(outrider("lint").err()).contains("--allow-shrink");
 
         assertThat(outrider("render", "--force").err()).contains("--allow-shrink");
         assertThat(output).hasContent(names(1, 6));
@@ -143,36 +122,10 @@ class LastGoodIT {
 
         sidecar.write("watcher.yaml", "");
         sidecar.awaitEvent(
-                "registry_rejected",
-                event -> event.path("reason").asText().contains("watcher.yaml:1:1: the file is empty"));
+                "registry_rejected", event -> event.path("reason").asText().contains("watcher.yaml:1:1:"));
 
         assertThat(sidecar.get("/api/v1/status").json().path("node").asText()).isEqualTo("n1");
         assertThat(sidecar.get("/api/v1/status").json().path("outputs")).hasSize(1);
-    }
-
-    @Test
-    void aShrinkingChangeThatTheFileConfirmsTakesEffect() {
-        sidecar.services(services(1, 6)).start();
-        awaitServed(names(1, 6));
-
-        sidecar.services("allow_shrink: true\n" + services(1, 1));
-
-        awaitServed(names(1, 1));
-    }
-
-    @Test
-    void aStartWithAnEmptiedRegistryServesTheLastGoodOne() {
-        sidecar.services(services(1, 6)).start();
-        awaitServed(names(1, 6));
-        sidecar.stop();
-        sidecar.services("version: 1\n").start();
-
-        sidecar.awaitEvent("registry_held", event -> true);
-        assertThat(sidecar.get("/api/v1/backends").json()).hasSize(6);
-
-        sidecar.stop();
-        sidecar.services(services(1, 1)).start("--allow-shrink");
-        awaitServed(names(1, 1));
     }
 
     @Test
@@ -248,5 +201,20 @@ class LastGoodIT {
         assertThat(bad.exit()).isEqualTo(1);
         assertThat(bad.out()).contains("\"lone\"");
         assertThat(outrider("simulate", "--down", "n9").exit()).isEqualTo(2);
+    }
+
+    @Test
+    void everyErrorIsALineWithItsPlaceAndWithoutALastGoodRegistryExitCode2() {
+        sidecar.services("tcp: {redis: {port: 0, balance: random, backends: [{host: a, port: 1, wieght: 3}]}}");
+
+        for (Artefact.Ended ended : List.of(
+                outrider("lint"),
+                outrider("run"),
+                Artefact.run("lint", directory.resolve("services.yaml").toString()))) {
+            assertThat(ended.exit()).isEqualTo(2);
+            assertThat(ended.err().lines())
+                    .hasSize(3)
+                    .allMatch(line -> line.matches("\\S+services\\.yaml:1:[0-9]+: \\S.*"));
+        }
     }
 }

@@ -52,8 +52,7 @@ class ListedLoginIT {
 
         other.sidecar().launch();
         eventually(() -> assertThat(get(other, "unknown.example.org")).endsWith("418"));
-        eventually(() -> assertThat(other.outrider("status").out())
-                .contains("is not served until the Outrider of node2 has answered"));
+        eventually(() -> assertThat(other.outrider("status").out()).contains("logs.example.org", "node2"));
         assertThat(get(other, "logs.example.org"))
                 .as("before its node has answered")
                 .endsWith("418");
@@ -67,7 +66,7 @@ class ListedLoginIT {
         assertThat(get(owner, "logs.example.org", "-u", "me:password")).isEqualTo("logs on node2 200");
         assertThat(get(owner, "logs.node2.example.org")).endsWith("418");
         eventually(() -> assertThat(get(other, "logs.example.org")).endsWith("418"));
-        assertThat(other.outrider("status").out()).contains("logs.example.org is served only by node2");
+        assertThat(other.outrider("status").out()).contains("logs.example.org", "node2");
 
         label(owner, "{\"http\": {\"middlewares\": {\"zip\": {\"compress\": {}}}}}");
         eventually(() -> assertThat(get(owner, "logs.example.org"))

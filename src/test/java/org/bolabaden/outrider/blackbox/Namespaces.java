@@ -107,15 +107,6 @@ public final class Namespaces implements AutoCloseable {
         require("-n", name("lan"), "link", "set", host, "master", "switch");
     }
 
-    /** Drops the packets that this host sends to the address. Other hosts still reach it. */
-    public void blackhole(String host, String address) {
-        require("-n", name(host), "route", "add", "blackhole", address);
-    }
-
-    public void unblackhole(String host, String address) {
-        require("-n", name(host), "route", "del", "blackhole", address);
-    }
-
     /** Silently drops the packets that the host receives from the address. Packets to the address still arrive. */
     public void deafen(String host, String address) {
         require(on(host, List.of("iptables", "-w", "-A", "INPUT", "-s", address, "-j", "DROP")));

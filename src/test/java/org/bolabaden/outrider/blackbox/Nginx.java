@@ -115,30 +115,10 @@ final class Nginx implements AutoCloseable {
         }
     }
 
-    /** Sends SIGSTOP: the kernel still accepts connections, but nginx does not answer. */
-    void hang() {
-        signal("STOP");
-    }
-
-    /** SIGCONT. */
-    void wake() {
-        signal("CONT");
-    }
-
-    private void signal(String name) {
-        try {
-            new ProcessBuilder("kill", "-" + name, Long.toString(process.pid()))
-                    .start()
-                    .waitFor();
-        } catch (IOException | InterruptedException failed) {
-            throw new AssertionError(failed);
-        }
-    }
-
     @Override
     public void close() {
         if (process != null && process.isAlive()) {
-            wake();
+
             kill();
         }
     }

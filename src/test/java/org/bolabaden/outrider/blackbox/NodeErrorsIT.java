@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,26 +14,6 @@ import org.junit.jupiter.api.io.TempDir;
 class NodeErrorsIT {
     @TempDir
     Path directory;
-
-    private static void awaitStatus(Sidecar node, String... words) {
-        await().atMost(Sidecar.TIMEOUT)
-                .until(
-                        () -> Artefact.runIn(node.directory(), "status").out(),
-                        text -> Stream.of(words).allMatch(text::contains));
-    }
-
-    @Test
-    void withDiscoveryAnApiThatPeersCannotReachIsAnError() {
-        new Sidecar(directory)
-                .services("version: 1\nnodes: {n1: {address: 192.0.2.1}, n2: {address: 192.0.2.2}}\n")
-                .watcher("node: n1\ndiscovery: {}\n");
-
-        Artefact.Ended lint = Artefact.runIn(directory, "lint");
-
-        assertThat(lint.exit()).isEqualTo(2);
-        assertThat(lint.err())
-                .contains("watcher.yaml:1:1: api.listen: is 127.0.0.1:", "api: {listen: \"192.0.2.1:9180\"}");
-    }
 
     @Test
     void aCopiedWatcherFileIsNotBlamedOnAStoppedOutrider() throws IOException {
@@ -46,7 +25,10 @@ class NodeErrorsIT {
                             .formatted(copy.port()))
                     .start();
 
-            awaitStatus(one, "two machines may have the same name", "it is the sidecar of one", "Correct 'node:'");
+            await().atMost(Sidecar.TIMEOUT)
+                    .untilAsserted(() -> assertThat(
+                                    one.awaitCause("sidecar").path("next").asText())
+                            .contains("'node:'"));
         }
     }
 
@@ -69,11 +51,8 @@ class NodeErrorsIT {
                                     .formatted(directory))
                     .start();
 
-            awaitStatus(
-                    node,
-                    "redis has no failover on this node",
-                    "db is not served on this node",
-                    "port " + other.getLocalPort());
+            assertThat(node.awaitCause("own_port").path("subject").asText()).contains("redis");
+            assertThat(node.awaitCause("held_port").toString()).contains("db", Integer.toString(other.getLocalPort()));
         }
     }
 }

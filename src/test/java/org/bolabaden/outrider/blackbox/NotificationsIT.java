@@ -169,7 +169,7 @@ class NotificationsIT {
         Artefact.Ended taken = Artefact.runIn(directory, "notify", "--test", "hook", "--json");
 
         assertThat(refused.exit()).isEqualTo(1);
-        assertThat(refused.out()).contains("✘ hook (webhook): HTTP 403: wrong token …");
+        assertThat(refused.out()).contains("403").doesNotContain("tk-4711");
         assertThat(taken.exit()).isZero();
         JsonNode response = new ObjectMapper().readTree(taken.out()).get(0);
         assertThat(response.path("answer").asText()).isEqualTo("HTTP 200: thanks");

@@ -65,7 +65,7 @@ class OtlpIT {
     }
 
     @Test
-    void aVerdictIsOneTraceFromTheCheckToHaproxy() {
+    void aVerdictIsOneTraceAnEventAndAChangeOfTheSeries() {
         backend.kill();
 
         Span verdict = await().atMost(TIMEOUT)
@@ -83,11 +83,6 @@ class OtlpIT {
                 .isEqualTo(backend.endpoint());
         assertThat(receiver.services).containsOnly("outrider n1");
         assertThat(receiver.authorizations).containsOnly("Bearer of-the-collector");
-    }
-
-    @Test
-    void eventsAndSeriesAreSentAsTheyAreWrittenElsewhere() {
-        backend.kill();
 
         LogRecord down = await().atMost(TIMEOUT)
                 .until(

@@ -14,8 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.bolabaden.outrider.deployment.Deployment;
 import org.bolabaden.outrider.deployment.Promtool;
@@ -33,19 +31,9 @@ final class Prometheus implements AutoCloseable {
         this.directory = directory;
     }
 
-    /**
-     * Shortens the rules' {@code for} durations and ranges from minutes to seconds; a registry counts as old after five
-     * seconds. The conditions stay the same. For the certificate rules, tests issue certificates that expire soon
-     * enough.
-     */
+    /** Shortens the rules' {@code for} durations from minutes to seconds. The conditions stay the same. */
     static String hurried(String rules) {
-        return rules.replaceAll("for: [0-9]+m", "for: 2s")
-                .replaceAll("\\[(15m|1h)]", "[20s]")
-                .replace("offset 15m", "offset 20s")
-                .replace("[5m]", "[10s]")
-                .replace("[2m]", "[30s]")
-                .replace("timestamp_seconds > 86400", "timestamp_seconds > 5")
-                .replace("timestamp_seconds > 600", "timestamp_seconds > 5");
+        return rules.replaceAll("for: [0-9]+m", "for: 2s");
     }
 
     /** Starts it on sidecars by their ports, each under the name of its node, and waits until it answers. */
@@ -112,35 +100,21 @@ final class Prometheus implements AutoCloseable {
     }
 
     /** Waits until such an alert has fired, if only for a moment; {@code matchers} such as {@code service="web"}. */
-    void awaitFired(String alert, String matchers, Duration timeout) {
+    void awaitFired(String alert, String matchers) {
         String series = "ALERTS{alertname=\"%s\",alertstate=\"firing\",%s}".formatted(alert, matchers);
         await(alert + " {" + matchers + "}")
-                .atMost(timeout)
+                .atMost(Sidecar.TIMEOUT)
                 .pollInterval(Duration.ofMillis(300))
                 .until(() -> !query("max_over_time(" + series + "[1h])").isEmpty());
     }
 
-    /** The alerts that have fired since the start. */
-    Set<String> everFired() {
-        Set<String> names = new TreeSet<>();
-        query("max_over_time(ALERTS{alertstate=\"firing\"}[1h])")
-                .forEach(series ->
-                        names.add(series.path("metric").path("alertname").asText()));
-        return names;
-    }
-
     /** Waits until no alert fires. Ignores OutriderProbesLate, which a busy test machine can cause. */
-    void awaitQuiet(Duration timeout) {
-        awaitNone("ALERTS{alertstate=\"firing\",alertname!=\"OutriderProbesLate\"}", timeout);
-    }
-
-    /** Waits until a query yields nothing. */
-    void awaitNone(String expression, Duration timeout) {
-        await().atMost(timeout)
+    void awaitQuiet() {
+        await().atMost(Sidecar.TIMEOUT)
                 .pollInterval(Duration.ofMillis(300))
-                .untilAsserted(() -> assertThat(query(expression).findValues("metric"))
-                        .as(expression)
-                        .isEmpty());
+                .untilAsserted(
+                        () -> assertThat(query("ALERTS{alertstate=\"firing\",alertname!=\"OutriderProbesLate\"}"))
+                                .isEmpty());
     }
 
     @Override

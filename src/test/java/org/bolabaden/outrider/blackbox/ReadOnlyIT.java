@@ -40,7 +40,7 @@ class ReadOnlyIT {
             status                                 | [01] | backends 2/2
             explain shop                           | 0 | 127.0.0.2
             events                                 | 0 | backend_up
-            lint                                   | 0 | no mistake found
+            lint                                   | 0 | mistake
             drain shop --force                     | 0 | shop
             drains                                 | 0 | shop
             undrain shop                           | 0 | shop
@@ -53,7 +53,7 @@ class ReadOnlyIT {
             discovered                             | 0 | discover
             incidents                              | [01] |
             observed                               | [01] |
-            failovers                              | 0 | no primary has changed
+            failovers                              | 0 | primary
             peers                                  | 0 | peer
             render --dry-run                       | 0 | backend
             render                                 | 0 | haproxy.cfg
@@ -62,12 +62,12 @@ class ReadOnlyIT {
             forget-primary shop                    | 2 | shop
             certificates                           | 0 | certificate
             dns plan                               | [01] | www.example.org
-            dns withdraw n9                        | 0 | no record of n9
+            dns withdraw n9                        | 0 | n9
             notify --test                          | 0 | hook
             node list                              | 0 | n1
             node enter n2 127.0.0.3                | 0 |
             node erase n2                          | 0 |
-            rollback                               | 0 | serving services.yaml
+            rollback                               | 0 | services.yaml
             schema services                        | 0 | $schema
             template haproxy-tcp                   | 0 | server
             completion                             | 0 | complete

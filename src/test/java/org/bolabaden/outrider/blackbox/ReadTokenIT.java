@@ -21,6 +21,7 @@ import java.util.List;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -123,7 +124,7 @@ class ReadTokenIT {
         assertThat(ask("GET /", "Accept: text/html,*/*"))
                 .as("what a browser shows to who gives no login")
                 .startsWith("HTTP/1.1 401")
-                .contains("text/plain", "Outrider: log in to read this", "the token in api.read_token_file");
+                .contains("text/plain", "api.read_token_file");
         for (String path : List.of("/health", "/health/live", "/health/ready", "/health/started")) {
             assertThat(ask("GET " + path)).as(path).startsWith("HTTP/1.1 200");
         }
@@ -208,6 +209,7 @@ class ReadTokenIT {
     }
 
     @Test
+    @Tag("long")
     void thePageWorksWithALoginAndSaysWhenThereIsNone() throws Exception {
         assumeTrue(Chromium.installed(), "no Chromium on this machine: install chromium-headless-shell");
         try (Chromium chromium = new Chromium()) {

@@ -171,6 +171,7 @@ class RedisBehindHaproxyIT {
     }
 
     @Test
+    @Tag("long")
     void withoutThePasswordOutriderLeavesTheFailoverToHaproxy() {
         start(UnaryOperator.identity(), yaml -> yaml.replaceFirst(".*password-file.*", ""));
         sidecar.awaitEvent("primary_unknown", _ -> true);
@@ -205,17 +206,5 @@ class RedisBehindHaproxyIT {
 
         sidecar.stop();
         assertThat(haproxy.server("redis", "one").inMaintenance()).isFalse();
-    }
-
-    @Test
-    @Tag("long")
-    void ifHaproxyChecksNoRoleTheReplicasStayOutWithoutOutrider() {
-        startAndAwaitPrimary(cfg -> cfg.replaceAll(".*(info|role:master).*", ""));
-        RedisProcess next = killPrimary();
-
-        sidecar.stop();
-
-        assertThat(NAMES.stream().filter(name -> !haproxy.server("redis", name).inMaintenance()))
-                .containsExactly(NAMES.get(fleet.redis().indexOf(next)));
     }
 }

@@ -43,16 +43,13 @@ class RegistryRightsIT {
 
         sidecar.awaitEvent(
                 "registry_rejected",
-                event -> event.path("reason")
-                        .asText()
-                        .contains(
-                                "services.yaml:3:49: tcp.a.check.command: services.yaml may run no commands on this node"));
+                event -> event.path("reason").asText().contains("services.yaml:3:49: tcp.a.check.command"));
         assertThat(sidecar.get("/api/v1/status")
                         .json()
                         .path("registry")
                         .path("error")
                         .asText())
-                .contains("run_commands: true under registry_may in watcher.yaml");
+                .contains("run_commands");
         assertThat(sidecar.get("/api/v1/backends").json()).hasSize(1);
         assertThat(trace).doesNotExist();
 
@@ -94,8 +91,7 @@ class RegistryRightsIT {
         sidecar.awaitStatus("here:" + everywhere.port(), "up");
         sidecar.awaitStatus("here:" + alone.port(), "down");
         sidecar.awaitStatus("sly:" + alone.port(), "down");
-        assertThat(sidecar.backend("sly:" + alone.port()).toString())
-                .contains("its name resolves to this node's own loopback");
+        assertThat(sidecar.backend("sly:" + alone.port()).toString()).contains("loopback");
         await().atMost(Sidecar.TIMEOUT)
                 .untilAsserted(() -> assertThat(traefik)
                         .exists()

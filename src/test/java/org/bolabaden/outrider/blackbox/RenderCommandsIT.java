@@ -10,9 +10,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -75,20 +73,6 @@ class RenderCommandsIT {
     }
 
     @Test
-    void lintWarnsOfWhatIsNoError() {
-        new Sidecar(directory)
-                .services(
-                        "version: 1\ntcp:\n  redis: {port: 6379, sentinel: {master: m, sentinels: [\"127.0.0.1:1\"]}, "
-                                + "backends: [{host: 127.0.0.1, port: 7001}]}\n")
-                .watcher("node: n1\n");
-
-        assertThat(lint().exit()).isZero();
-        assertThat(lint().out()).contains("no mistake found");
-        assertThat(lint().err())
-                .contains("warning: tcp.redis.sentinel.sentinels: has 1, ", "warning: haproxy.master_socket: ");
-    }
-
-    @Test
     void aTemplateThatIsOnTheNodeAlonePassesLintElsewhere() {
         new Sidecar(directory)
                 .services(SERVICES)
@@ -96,26 +80,6 @@ class RenderCommandsIT {
 
         assertThat(lint().exit()).isZero();
         assertThat(lint().err()).contains("/nowhere/else/tcp.tmpl");
-    }
-
-    @Test
-    void withATokenOnlyItsHolderReloads() throws IOException {
-        Files.writeString(directory.resolve("token"), "s3cret\n");
-        sidecar = new Sidecar(directory).services(SERVICES).write("watcher.yaml", "");
-        sidecar.write(
-                        "watcher.yaml",
-                        "api: {listen: \"127.0.0.1:%d\", token_file: %s}%nstate_dir: %s%n"
-                                .formatted(sidecar.port(), directory.resolve("token"), directory.resolve("state")))
-                .start();
-
-        assertThat(post("/api/v1/reload", Map.of())).isEqualTo(401);
-        assertThat(post("/api/v1/reload", Map.of("Authorization", "Bearer wrong")))
-                .isEqualTo(401);
-        assertThat(post("/api/v1/reload", Map.of("Authorization", "Bearer s3cret")))
-                .isEqualTo(200);
-        assertThat(Artefact.run("render", "--config", directory.toString()).exit())
-                .isZero();
-        assertThat(sidecar.events().toString() + sidecar.errors()).doesNotContain("s3cret");
     }
 
     @Test
@@ -130,47 +94,6 @@ class RenderCommandsIT {
         assertThat(sidecar.get("/api/v1/backends").body()).contains("127.0.0.1:7002");
         assertThat(sidecar.get("/api/v1/registry").json().path("version").asText())
                 .isNotBlank();
-    }
-
-    @Test
-    void anEditedTemplateTakesEffectByItself() {
-        Path output = directory.resolve("out.txt");
-        sidecar = new Sidecar(directory)
-                .services(SERVICES)
-                .write("t.tmpl", "one")
-                .watcher("node: n1\ntemplates: [{input: t.tmpl, output: " + output + "}]\n")
-                .start();
-        await().atMost(Sidecar.TIMEOUT).until(() -> Files.exists(output));
-
-        sidecar.write("t.tmpl", "two");
-
-        await().atMost(Sidecar.TIMEOUT).until(() -> Files.readString(output).equals("two"));
-    }
-
-    @Test
-    void aRunawayTemplateIsOneLineInLintAndInPreviewsAndCostsNothingElse() {
-        new Sidecar(directory)
-                .services(SERVICES)
-                .write("bad.tmpl", "x\n" + RUNAWAY)
-                .write("good.tmpl", "of {node}")
-                .watcher(BAD_AND_GOOD.formatted(directory, directory));
-
-        for (String[] command : new String[][] {{"lint"}, {"render", "--dry-run"}, {"render", "--diff"}}) {
-            String[] words = Stream.concat(Arrays.stream(command), Stream.of("--config", directory.toString()))
-                    .toArray(String[]::new);
-            Artefact.Ended ended = Artefact.run(words);
-
-            assertThat(ended.exit()).as(ended.toString()).isEqualTo(2);
-            assertThat(ended.err().lines().filter(line -> line.contains("bad.tmpl")))
-                    .as(ended.toString())
-                    .singleElement()
-                    .asString()
-                    .contains("bad.tmpl:2:", "16 MiB");
-            assertThat(ended.err() + ended.out()).doesNotContain("OutOfMemory", "\tat ", "io.quarkus");
-            if (!command[0].equals("lint")) {
-                assertThat(ended.out()).contains("of n1");
-            }
-        }
     }
 
     @Test

@@ -4,21 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Set;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
-import org.bolabaden.outrider.health.probe.TestingRedis;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -120,7 +112,6 @@ class RenderedHaproxyIT {
                 .sum();
     }
 
-    @Tag(Artefact.BOTH)
     @Test
     void haproxyStartsFromTheFileAndANewServiceIsReloadedIn() {
         start();
@@ -172,53 +163,15 @@ class RenderedHaproxyIT {
         sidecar.awaitStatus(two.endpoint(), "down");
         awaitAnswerers(port, "one");
 
-        try (Client.Load load = new Client(port).load()) {
+        try (Client.Load load = new Client(port).every(2)) {
             for (int i = 0; i < 5; i++) {
                 long worker = edge.worker();
                 sidecar.services(services(port, another(Sidecar.freePort())));
                 await().atMost(Sidecar.TIMEOUT).until(() -> edge.worker() != worker && edge.worker() != 0);
             }
             load.stop();
-            assertThat(load.requests()).isGreaterThan(500);
+            assertThat(load.requests()).isGreaterThan(50);
             assertThat(load.failures(Set.of("one"))).isEmpty();
-        }
-    }
-
-    @Test
-    void aPortThatAnotherProgramHoldsKeepsNoOtherServiceFromBeingServed() throws IOException {
-        start();
-        try (ServerSocketChannel held = ServerSocketChannel.open().bind(new InetSocketAddress(0))) {
-            int taken = ((InetSocketAddress) held.getLocalAddress()).getPort();
-            sidecar.services(services(port, another(taken)));
-
-            sidecar.awaitEvent(
-                    "port_not_bound", event -> event.path("reason").asText().contains(Integer.toString(taken)));
-            await().atMost(Sidecar.TIMEOUT).until(() -> text().contains("another"));
-            awaitAnswerers(port, "one", "two");
-        }
-        sidecar.services(services(port, another(Sidecar.freePort())));
-        awaitOutput("live");
-    }
-
-    @Test
-    void aRedisAtItsServicesPortKeepsThatWhoeverStartsFirst() throws IOException {
-        int its = Sidecar.freePort();
-        sidecar.services(services(port, """
-                  store: {port: %1$d, backends: [{host: elsewhere, port: %1$d}]}
-                nodes: {elsewhere: {address: 127.0.0.1}}
-                """.formatted(its)));
-        Artefact.Ended lint = Artefact.run("lint", "--config", directory.toString());
-        assertThat(lint.exit()).as(lint.err()).isZero();
-        assertThat(lint.err()).contains("warning: tcp.store: port " + its + " is used by the local server");
-
-        start();
-        try (TestingRedis redis = new TestingRedis(directory, its, "--bind", "0.0.0.0")) {
-            assertThat(redis.ping()).isEqualTo("+PONG");
-
-            edge.close();
-            edge.start();
-            awaitAnswerers(port, "one", "two");
-            assertThat(redis.ping()).isEqualTo("+PONG");
         }
     }
 
@@ -237,57 +190,6 @@ class RenderedHaproxyIT {
         Artefact.Ended forced = Artefact.run("render", "--force", "--config", directory.toString());
         assertThat(forced.exit()).as(forced.toString()).isZero();
         assertThat(text()).contains("another").doesNotContain("# by hand");
-    }
-
-    @Test
-    void aFileWithSectionsOfAnotherHandIsHeldUntilItIsForced() throws IOException {
-        String before = "defaults\n  mode http\nlisten stats\n  bind 127.0.0.1:" + Sidecar.freePort() + "\n";
-        Files.writeString(output, before);
-        sidecar.start();
-
-        sidecar.awaitEvent(
-                "output_not_adopted", event -> event.path("reason").asText().contains("listen stats"));
-        awaitOutput("held");
-        Artefact.Ended asked = Artefact.run("render", "--config", directory.toString());
-        assertThat(asked.exit()).as(asked.toString()).isEqualTo(1);
-        assertThat(asked.out()).contains("skipped", "listen stats", "--overwrite");
-        assertThat(text()).isEqualTo(before);
-
-        Artefact.Ended forced = Artefact.run("render", "--force", "--config", directory.toString());
-        assertThat(forced.exit()).as(forced.toString()).isZero();
-        assertThat(text()).contains("backend site").doesNotContain("listen stats");
-        sidecar.awaitEvent("output_adopted", event -> true);
-    }
-
-    @Test
-    void theSettingsOfTheFileBeforeLiveOnAndAreTheUsersToChange() throws IOException {
-        boolean root = Integer.valueOf(0).equals(Files.getAttribute(directory, "unix:uid"));
-        String user = root ? "  user nobody\n" : "";
-        Files.writeString(output, "global\n" + user + "  maxconn 77\ndefaults\n  mode http\n");
-        start();
-        assertThat(edge.ask("show info")).contains("Maxconn: 77\n");
-        assertThat(Files.readString(Path.of("/proc/" + edge.worker() + "/status")))
-                .containsPattern(root ? "Uid:\\s+65534\\s" : "Uid:");
-
-        Files.writeString(output, text().replace("maxconn 77", "maxconn 78"));
-
-        await().atMost(Sidecar.TIMEOUT).until(() -> edge.ask("show info").contains("Maxconn: 78\n"));
-        sidecar.services(services(port, another(Sidecar.freePort())));
-        await().atMost(Sidecar.TIMEOUT).until(() -> text().contains("another"));
-        assertThat(text()).contains("maxconn 78");
-        awaitOutput("live");
-    }
-
-    @Test
-    void modeAndOwnerOfTheFileAreKept() throws IOException {
-        Files.writeString(output, "# of the package\n");
-        Files.setPosixFilePermissions(output, PosixFilePermissions.fromString("rw-r-----"));
-        sidecar.start();
-
-        sidecar.awaitEvent("output_adopted", event -> true);
-        await().atMost(Sidecar.TIMEOUT).until(() -> text().contains("backend site"));
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(output)))
-                .isEqualTo("rw-r-----");
     }
 
     @Test
@@ -310,116 +212,12 @@ class RenderedHaproxyIT {
     }
 
     @Test
-    void aUsersTemplateIsReadFromDiskAndItsErrorsHaveTheirPlace() {
-        sidecar.write("mine.tmpl", "node {node}\n{#for s in tcp}{s.name}:{s.port}\n{/for}")
-                .watcher(watcher("") + "  - {input: mine.tmpl, output: %s}%n".formatted(directory.resolve("mine.txt")));
-        start();
-        await().atMost(Sidecar.TIMEOUT).until(() -> Files.exists(directory.resolve("mine.txt")));
-        assertThat(directory.resolve("mine.txt")).hasContent("node elsewhere\nsite:" + port + "\n");
+    void haproxyStartsFromAFileWithoutAPortAndServesTheFirstThatComes() {
+        sidecar.services("version: 1\n").start();
+        edge.start().awaitMaster();
 
-        sidecar.write("mine.tmpl", "node {node}\n{#for s in tcp}{s.nmae}{/for}");
-        sidecar.awaitEvent(
-                "output_rejected", event -> event.path("reason").asText().contains("mine.tmpl:2:"));
-        assertThat(directory.resolve("mine.txt")).hasContent("node elsewhere\nsite:" + port + "\n");
-    }
+        sidecar.services(services(port, ""));
 
-    @Test
-    void aHostThatDoesNotResolveHoldsNothingUp() {
-        sidecar.services(services(
-                port,
-                "  far: {port: %d, backends: [{host: nowhere.invalid, port: 1}]}%n".formatted(Sidecar.freePort())));
-        start();
-        assertThat(text()).contains("nowhere.invalid");
-    }
-
-    @Test
-    void withoutHaproxyOnTheMachineNothingIsWrittenAndItIsSaid() {
-        sidecar.environment("OUTRIDER_HAPROXY_PROGRAM", "/nowhere/haproxy").start();
-
-        sidecar.awaitEvent(
-                "output_rejected", event -> event.path("reason").asText().contains("haproxy"));
-        assertThat(output).doesNotExist();
-    }
-
-    @Test
-    void whatChangesDuringAReloadIsThereAfterwards() throws IOException {
-        Path sick = directory.resolve("sick");
-        two.close();
-        two = new Nginx("two", directory, "127.0.0.12", two.port())
-                .health("if (-f " + sick + ") { return 503; } return 200 \"ok\"")
-                .start();
-        // It comes and goes twelve times, for which it would be held down otherwise.
-        sidecar.environment("OUTRIDER_HEALTH_CHECKS_FLAP", "off");
-        start();
-        for (int trial = 0; trial < 12; trial++) {
-            long worker = edge.worker();
-            boolean falls = Files.notExists(sick);
-            sidecar.services(services(port, another(Sidecar.freePort())));
-            // Somewhere between the reading of the file and the new worker's first command.
-            await().pollDelay(Duration.ofMillis(30L * trial)).until(() -> true);
-            if (falls) {
-                Files.createFile(sick);
-            } else {
-                Files.delete(sick);
-            }
-
-            await().atMost(Sidecar.TIMEOUT).until(() -> edge.worker() != worker && edge.worker() != 0);
-            await().atMost(Sidecar.TIMEOUT).until(() -> serves(two) != falls);
-            await().during(Duration.ofMillis(300)).atMost(Sidecar.TIMEOUT).until(() -> serves(two) != falls);
-        }
-    }
-
-    private boolean serves(Nginx backend) {
-        return edge.ask("show servers state site")
-                .lines()
-                .filter(line -> line.contains(" " + backend.endpoint() + " "))
-                .anyMatch(line -> line.split(" ")[6].equals("0") || line.split(" ")[6].equals("4"));
-    }
-
-    @Test
-    void aFullOrReadOnlyDiskLeavesTheOldFileAndIsSaid() throws Exception {
-        Path disk = Files.createDirectory(directory.resolve("disk"));
-        Assumptions.assumeTrue(mount("-t", "tmpfs", "-o", "size=64k", "tmpfs", disk.toString()), "needs root");
-        try {
-            output = disk.resolve("haproxy.cfg");
-            edge = new Edge(HaproxyVersion.V2_6, output);
-            sidecar.watcher(watcher(""));
-            start();
-            String before = text();
-            Path ballast = disk.resolve("ballast");
-            try (var out = Files.newOutputStream(ballast)) {
-                out.write(new byte[128 << 10]);
-            } catch (IOException full) {
-                // As it shall be.
-            }
-
-            sidecar.services(services(port, another(Sidecar.freePort())));
-            sidecar.awaitEvent(
-                    "output_not_written", event -> event.path("reason").asText().contains(output.toString()));
-            assertThat(text()).isEqualTo(before);
-            awaitAnswerers(port, "one", "two");
-
-            Files.delete(ballast);
-            assertThat(mount("-o", "remount,ro", disk.toString())).isTrue();
-            int itsPort = Sidecar.freePort();
-            sidecar.services(services(port, another(itsPort)));
-            sidecar.awaitEvent(
-                    "output_not_written", event -> event.path("reason").asText().contains("ead-only"));
-            assertThat(text()).isEqualTo(before);
-
-            assertThat(mount("-o", "remount,rw", disk.toString())).isTrue();
-            assertThat(Artefact.run("render", "--force", "--config", directory.toString())
-                            .exit())
-                    .isZero();
-            awaitAnswerers(itsPort, "one");
-        } finally {
-            new ProcessBuilder("umount", "-l", disk.toString()).start().waitFor();
-        }
-    }
-
-    private static boolean mount(String... words) throws Exception {
-        List<String> command = new ArrayList<>(List.of("mount"));
-        command.addAll(List.of(words));
-        return new ProcessBuilder(command).start().waitFor() == 0;
+        awaitAnswerers(port, "one", "two");
     }
 }

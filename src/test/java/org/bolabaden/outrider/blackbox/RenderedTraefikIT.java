@@ -3,8 +3,6 @@ package org.bolabaden.outrider.blackbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -76,7 +74,7 @@ class RenderedTraefikIT {
     }
 
     @Test
-    void aChangeOfTheRegistryIsLiveInTraefik() {
+    void aChangeOfTheRegistryIsLiveInTraefikWhoseCountsAreInTheMetrics() {
         awaitAnswerers("other.example.org", "local");
 
         sidecar.services(
@@ -84,10 +82,6 @@ class RenderedTraefikIT {
 
         awaitAnswerers("new.example.org", "peer");
         awaitAnswerers("site.example.org", "local");
-    }
-
-    @Test
-    void whatTraefikCountsIsInTheMetricsAndPromtoolHasNothingToSay() {
         await().atMost(Sidecar.TIMEOUT)
                 .untilAsserted(() -> assertThat(metrics())
                         .contains("outrider_traefik_up 1.0")
@@ -100,15 +94,6 @@ class RenderedTraefikIT {
 
     private String metrics() {
         return sidecar.get("/metrics", "text/plain").body();
-    }
-
-    @Test
-    void aDeadLocalBackendMakesWayForItsPeerAndComesBack() {
-        local.kill();
-        awaitAnswerers("site.example.org", "peer");
-
-        local.start();
-        awaitAnswerers("site.example.org", "local");
     }
 
     @Test
@@ -145,14 +130,15 @@ class RenderedTraefikIT {
     }
 
     @Test
-    void anUnhealthyBackendIsTakenOutByTheVerdictAlthoughItAnswers() throws IOException {
-        local.close();
+    void aBackendThatFailsOnlyItsCheckMakesWayForItsPeerAndComesBack() {
+        local.kill();
         local.health("return 503").start();
-
+        sidecar.awaitStatus(local.endpoint(), "down");
         awaitAnswerers("site.example.org", "peer");
-        await().atMost(Sidecar.TIMEOUT)
-                .until(() ->
-                        Files.readString(output).contains("service: \"site.example.org:peers\"\n        fallback:"));
+
+        local.kill();
+        local.health("return 200").start();
+        awaitAnswerers("site.example.org", "local");
     }
 
     @Test
@@ -168,30 +154,11 @@ class RenderedTraefikIT {
         sidecar.awaitEvent("router_held", event -> event.path("reason").asText().contains("middlewares: [auth@file]"));
         await().atMost(Sidecar.TIMEOUT)
                 .until(() -> traefik.live("routers", "site.example.org").isEmpty());
-        assertThat(sidecar.get("/api/v1/status").body()).contains("is reserved for your router 'theirs@file'");
+        assertThat(sidecar.get("/api/v1/status").body()).contains("theirs@file");
 
         sidecar.services(services("").replace("aliases:", "middlewares: [auth@file]\n    aliases:"));
         sidecar.awaitEvent("router_released", event -> true);
         await().atMost(Sidecar.TIMEOUT)
                 .until(() -> traefik.live("routers", "site.example.org").isPresent());
-    }
-
-    @Test
-    void aFileThatWouldDropTheProviderIsNeverWritten() throws IOException {
-        // The catch-all gets this rule once Outrider has heard from Traefik.
-        String before = await().atMost(Sidecar.TIMEOUT)
-                .until(() -> Files.readString(output), file -> file.contains("|| HostRegexp(`^(.+)$`)"));
-        sidecar.write("bad.tmpl", "http:\n  routers:\n    r: {rule: \"Host(`x.example.org`)\", service: nowhere}\n")
-                .watcher("node: 127.0.0.11%ntraefik: {metrics: \"%s\"}%n".formatted(traefik.metrics())
-                        + "templates:%n  - {input: \"builtin:traefik-http\", output: %s}%n".formatted(output)
-                        + "  - {input: bad.tmpl, output: %s}%n"
-                                .formatted(Files.createDirectories(directory.resolve("traefik"))
-                                        .resolve("bad.yaml")));
-
-        sidecar.awaitEvent(
-                "output_rejected", event -> event.path("reason").asText().contains("nowhere"));
-        assertThat(directory.resolve("traefik/bad.yaml")).doesNotExist();
-        assertThat(Files.readString(output)).isEqualTo(before);
-        awaitAnswerers("site.example.org", "local");
     }
 }

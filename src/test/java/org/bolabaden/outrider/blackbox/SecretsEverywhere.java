@@ -20,7 +20,7 @@ final class SecretsEverywhere implements AutoCloseable {
     final PlantedSecrets controls = new PlantedSecrets();
 
     final EchoingServer server;
-    final NonsenseServer redis;
+    final RepeatingRedis redis;
     final Sidecar sidecar;
     final String service = controls.plant("service") + ".example.org";
 
@@ -32,7 +32,7 @@ final class SecretsEverywhere implements AutoCloseable {
     SecretsEverywhere(Path parent) throws IOException {
         directory = Files.createDirectory(parent.resolve(controls.plant("directory")));
         server = new EchoingServer(secrets.plant("body of a server"));
-        redis = new NonsenseServer(NonsenseServer.Manner.REPEATS);
+        redis = new RepeatingRedis();
         certified = certified();
         files();
         sidecar = new Sidecar(directory);

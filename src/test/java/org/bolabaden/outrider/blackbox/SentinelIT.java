@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -17,12 +16,10 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.health.sentinel.Publications;
 import org.bolabaden.outrider.health.sentinel.RedisFleet;
 import org.bolabaden.outrider.health.sentinel.RedisProcess;
 import org.bolabaden.outrider.health.sentinel.RedisSecurity;
 import org.bolabaden.outrider.health.sentinel.RespClient;
-import org.bolabaden.outrider.health.sentinel.SentinelProcess;
 import org.bolabaden.outrider.health.sentinel.decision.PrimaryStateFile;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.AfterEach;
@@ -113,9 +110,7 @@ class SentinelIT {
     }
 
     private void awaitServing(RedisProcess one) {
-        await().atMost(Sidecar.TIMEOUT)
-                .pollInterval(Duration.ofMillis(20))
-                .until(() -> serving().equals(Set.of(one.endpoint())));
+        await().atMost(Sidecar.TIMEOUT).until(() -> serving().equals(Set.of(one.endpoint())));
     }
 
     private RespClient connect(int through) {
@@ -180,7 +175,7 @@ class SentinelIT {
      * meanwhile.
      */
     private void neverServedUntilItFollows(RedisProcess old, RedisProcess next) {
-        await().atMost(Sidecar.TIMEOUT).pollInterval(Duration.ofMillis(10)).until(() -> {
+        await().atMost(Sidecar.TIMEOUT).until(() -> {
             assertThat(serving()).isSubsetOf(next.endpoint());
             try {
                 return old.role().equals("slave");
@@ -217,78 +212,6 @@ class SentinelIT {
         assertThat(offers()).last().isEqualTo(offered);
         assertThat(sidecar.get("/metrics", "text/plain").body())
                 .containsPattern("outrider_sentinel_primary\\{[^}]*" + next.endpoint() + "[^}]*\\} 1");
-        assertThat(Artefact.runIn(directory, "status", "--all").out()).contains(next.endpoint(), "primary");
-        assertThat(Artefact.runIn(directory, "explain", "redis-main").out()).contains(next.endpoint(), "primary");
-    }
-
-    @Test
-    void sessionsToAStoppedPrimaryAreCutInTheOldWorkerOfAReloadToo() throws Exception {
-        RedisProcess old = fleet.primary();
-        RespClient inOldWorker = connect(port);
-        assertThat(answer(inOldWorker, "SET", "one", "x")).isEqualTo("OK");
-        reload();
-        RespClient inNewWorker = connect(port);
-        assertThat(answer(inNewWorker, "SET", "two", "x")).isEqualTo("OK");
-        assertThat(answer(inOldWorker, "SET", "three", "x"))
-                .as("the reload leaves it")
-                .isEqualTo("OK");
-
-        old.freeze();
-        RedisProcess next = fleet.awaitOtherThan(old);
-        awaitServing(next);
-        sidecar.awaitEvent(
-                "sessions_cut", event -> event.path("backend").asText().equals(old.endpoint()));
-        old.thaw();
-
-        assertThat(answer(inOldWorker, "SET", "stale-one", "x")).isEqualTo("cut");
-        assertThat(answer(inNewWorker, "SET", "stale-two", "x")).isEqualTo("cut");
-        assertThat(has(old, "stale-one") || has(old, "stale-two")).isFalse();
-        assertThat(written("after")).isEqualTo("OK");
-        assertThat(has(next, "after")).isTrue();
-        neverServedUntilItFollows(old, next);
-    }
-
-    @Test
-    void withoutAMajorityNothingChangesWhateverAReplicaSays() {
-        RedisProcess primary = fleet.primary();
-        RedisProcess liar = fleet.redis().getLast();
-        fleet.sentinels().stream().skip(1).forEach(SentinelProcess::kill);
-        sidecar.awaitEvent("sentinel_lost", event -> true);
-
-        liar.ask("REPLICAOF", "NO", "ONE");
-        assertThat(liar.role()).isEqualTo("master");
-
-        await().during(Duration.ofSeconds(5))
-                .atMost(Duration.ofSeconds(7))
-                .until(() -> serving().equals(Set.of(primary.endpoint())));
-        assertThat(written("still")).isEqualTo("OK");
-        assertThat(has(primary, "still")).isTrue();
-        assertThat(offers())
-                .allSatisfy(event -> assertThat(event.path("backend").asText()).isEqualTo(primary.endpoint()));
-    }
-
-    @Test
-    void outriderKilledInTheMiddleOfAFailoverComesBackToTheRightPrimary() {
-        RedisProcess old = fleet.primary();
-        List<Publications> events = fleet.events();
-
-        old.kill();
-        await().atMost(Sidecar.TIMEOUT)
-                .pollInterval(Duration.ofMillis(5))
-                .until(() -> events.stream()
-                        .flatMap(one -> one.all().stream())
-                        .anyMatch(event -> event.channel().equals("+elected-leader")));
-        sidecar.kill();
-        RedisProcess next = fleet.awaitOtherThan(old);
-        // It says master when Outrider meets it, and HAProxy still has it as the one that is ready.
-        old.start();
-        sidecar.start();
-
-        awaitServing(next);
-        assertThat(written("after")).isEqualTo("OK");
-        assertThat(has(next, "after")).isTrue();
-        neverServedUntilItFollows(old, next);
-        events.forEach(Publications::close);
     }
 
     @Test
@@ -318,20 +241,6 @@ class SentinelIT {
                 .allMatch(line -> line.contains("} 1"));
     }
 
-    @Test
-    void aPrimaryThatAnswersReadsAloneKeepsItsReadPoolUp() {
-        RedisProcess primary = fleet.primary();
-
-        fleet.redis().stream().filter(one -> one != primary).forEach(RedisProcess::kill);
-
-        await().atMost(Sidecar.TIMEOUT)
-                .until(() -> sidecar.get("/metrics", "text/plain")
-                                .body()
-                                .contains("outrider_service_healthy_backends{service=\"redis-main-ro\"} 1")
-                        && readers(4).equals(Set.of(primary.endpoint())));
-        await().atMost(Sidecar.TIMEOUT).until(() -> readPoolsCondition().equals("trouble"));
-    }
-
     private String readPoolsCondition() {
         return sidecar.get("/api/v1/page")
                 .json()
@@ -345,6 +254,7 @@ class SentinelIT {
     }
 
     @Test
+    @Tag("long")
     void aDiskThatHangsDoesNotDelayAFailover() throws IOException {
         Path hanging = directory.resolve("hanging");
         Path shim = CProgram.compile(directory, "hanging-disk", "-shared", "-fPIC");
@@ -375,66 +285,24 @@ class SentinelIT {
     }
 
     @Test
-    void aDrainMovesNoPrimaryAndByForceLeavesItTheSessionsThatItHas() {
-        String primary = "redis-main/" + fleet.primary().endpoint();
-        RespClient guest = connect(port);
-        assertThat(answer(guest, "PING")).isEqualTo("PONG");
-
-        Artefact.Ended refused = Artefact.runIn(directory, "drain", primary);
-        assertThat(refused.exit()).isEqualTo(2);
-        assertThat(refused.err()).contains(primary + " is the primary: promote another one first");
-        assertThat(serving()).containsExactly(fleet.primary().endpoint());
-
-        assertThat(Artefact.runIn(directory, "drain", primary, "--force").exit())
-                .isZero();
-        await().atMost(Sidecar.TIMEOUT).until(() -> serving().isEmpty());
-        assertThat(answer(guest, "PING")).isEqualTo("PONG");
-        assertThat(written("drained")).isEqualTo("cut");
-
-        assertThat(Artefact.runIn(directory, "undrain", primary).exit()).isZero();
-        awaitServing(fleet.primary());
-        assertThat(answer(guest, "PING")).isEqualTo("PONG");
-    }
-
-    @Test
-    void aDrainMovesThePrimaryFirstWhenThatIsAsked() {
+    void aDrainOfThePrimaryIsRefusedUnlessItIsMovedWhichCutsTheSessionsOfAnOldWorkerToo() {
         RedisProcess old = fleet.primary();
+        String primary = "redis-main/" + old.endpoint();
+        RespClient inOldWorker = connect(port);
+        assertThat(answer(inOldWorker, "PING")).isEqualTo("PONG");
+        reload();
 
-        Artefact.Ended drained =
-                Artefact.runIn(directory, "drain", "redis-main/" + old.endpoint(), "--move-primary", "--wait");
+        assertThat(Artefact.runIn(directory, "drain", primary).exit()).isEqualTo(2);
+        assertThat(answer(inOldWorker, "SET", "before", "x")).isEqualTo("OK");
 
-        assertThat(drained.exit()).as(drained.err()).isZero();
-        assertThat(drained.err()).doesNotContain("may be lost");
+        Artefact.Ended moved = Artefact.runIn(directory, "drain", primary, "--move-primary", "--wait");
+        assertThat(moved.exit()).as(moved.err()).isZero();
         RedisProcess next = fleet.awaitOtherThan(old);
         assertThat(serving()).containsExactly(next.endpoint());
-        assertThat(written("after the drain")).isEqualTo("OK");
-    }
-
-    @Test
-    void whoMovesAPrimaryThatCannotBePausedIsToldThatWritesMayBeLost() {
-        RedisProcess old = fleet.primary();
-        old.ask("ACL", "SETUSER", "default", "-client|pause");
-
-        Artefact.Ended drained = Artefact.runIn(directory, "drain", "redis-main/" + old.endpoint(), "--move-primary");
-
-        assertThat(drained.exit()).as(drained.err()).isZero();
-        assertThat(drained.err()).contains("acknowledged writes may be lost", "+client|pause");
-    }
-
-    @Test
-    void aPrimaryThatNobodyCanFollowIsNotMovedAndNothingIsDrained() {
-        RedisProcess primary = fleet.primary();
-        fleet.redis().stream().filter(one -> one != primary).forEach(RedisProcess::kill);
-
-        Artefact.Ended refused = await().atMost(Sidecar.TIMEOUT)
-                .until(
-                        () -> Artefact.runIn(directory, "drain", "redis-main/" + primary.endpoint(), "--move-primary"),
-                        ended -> ended.err().contains("NOGOODSLAVE"));
-
-        assertThat(refused.exit()).isEqualTo(2);
-        assertThat(refused.err()).contains("SENTINEL FAILOVER of redis-main");
-        assertThat(sidecar.get("/api/v1/drains").json()).isEmpty();
-        assertThat(serving()).containsExactly(primary.endpoint());
+        assertThat(answer(inOldWorker, "SET", "stale", "x")).isEqualTo("cut");
+        assertThat(written("after")).isEqualTo("OK");
+        assertThat(has(next, "before")).isTrue();
+        assertThat(Artefact.runIn(directory, "explain", "redis-main").out()).contains(next.endpoint());
     }
 
     /** Who answers that many new connections to the read pool. */

@@ -293,6 +293,28 @@ public final class Sidecar implements AutoCloseable {
                         assertThat(backend(backend).path("status").asText()).isEqualTo(status));
     }
 
+    /** Waits for a cause of that kind in the overview, and returns it. */
+    JsonNode awaitCause(String kind) {
+        Predicate<JsonNode> fits = cause -> cause.path("kind").asText().equals(kind);
+        return awaitOverview(overview -> overview.path("causes").valueStream().anyMatch(fits))
+                .path("causes")
+                .valueStream()
+                .filter(fits)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Waits until the overview has that condition, such as {@code well}. */
+    void awaitCondition(String condition) {
+        awaitOverview(overview -> overview.path("condition").asText().equals(condition));
+    }
+
+    private JsonNode awaitOverview(Predicate<JsonNode> fits) {
+        return await().atMost(TIMEOUT)
+                .pollInterval(Duration.ofMillis(300))
+                .until(() -> get("/api/v1/overview").json(), fits);
+    }
+
     public List<JsonNode> events() {
         return events;
     }

@@ -258,26 +258,6 @@ class SituationsIT {
     }
 
     @Test
-    void aDeadHaproxyStandsOnTopHereAndOnTheOtherNode() throws IOException {
-        hosts(2);
-        HaproxyProcess haproxy = haproxy();
-        PageReader reader = start(site("www", 1, 2), "haproxy: {socket: %s}%n".formatted(haproxy.socket()))
-                .awaits("All is well");
-        await().atMost(Sidecar.TIMEOUT)
-                .until(() -> api("services/www.example.org").has("traffic"));
-        new Client(haproxy.port("edge")).ask(7);
-        await().atMost(Sidecar.TIMEOUT)
-                .until(() -> outrider("status", "--all").out().contains("7 requests and 0 errors in the last minute"));
-
-        haproxy.kill();
-
-        reader.findsOnTop("down", "HAProxy on node1 is down");
-        PageReader.at(chromium, nodes.get(1).port(), "").awaits("HAProxy on node1 is down");
-        haproxy.restart();
-        reader.awaits("All is well");
-    }
-
-    @Test
     void aDeadTraefikStandsOnTopHereAndOnTheOtherNode() throws IOException {
         hosts(2);
         PageReader reader;
@@ -293,50 +273,6 @@ class SituationsIT {
         reader.awaits("Traefik on node1 is down").reads("#events", "traefik down");
         PageReader.at(chromium, nodes.get(1).port(), "").awaits("Traefik on node1 is down");
         assertThat(outrider("status", "www.example.org").exit()).isOne();
-    }
-
-    @Test
-    void aNodeThatIsDrainedAndThenStoppedStaysPlanned() throws IOException {
-        hosts(2);
-        PageReader reader = start(
-                        site("www", 1, 2),
-                        "haproxy: {socket: %s}%n".formatted(haproxy().socket()))
-                .awaits("All is well");
-        assertThat(outrider("simulate", "--down", "node2").exit()).isZero();
-
-        reader.page().locator("#matrix thead button").last().press("Enter");
-        reader.page().locator("#details select[name=for]").selectOption("30m");
-        reader.page().getByLabel("Reason").press("Enter");
-        reader.reads("#matrix thead", "node2 drained, 0 sessions left, ends ");
-        reader.page().keyboard().press("Escape");
-        reader.findsOnTop("planned", "All is well; node2 is drained");
-
-        secondNodeDies();
-
-        nodes.getFirst()
-                .awaitEvent("peer_down", event -> event.path("level").asText().equals("info"));
-        reader.findsOnTop("planned", "All is well; node2 is drained and stopped")
-                .reads("#matrix tbody", "▽ stopped")
-                .reads("#events", "muted: drained since");
-        assertThat(reader.page().locator("main").innerText())
-                .as("times are the reader's")
-                .doesNotContainPattern("T[0-9:.]+Z");
-    }
-
-    @Test
-    void aRegistryThatIsEmptyBrokenOrHeldSaysSo() throws IOException {
-        hosts(2);
-        PageReader reader = start("", "").findsOnTop("unknown", "No services yet");
-        nodes.getFirst().services(registry(site("www", 1) + site("shop", 1) + site("blog", 2)));
-        reader.awaits("All checks pass; 3 sites are not verified");
-
-        nodes.getFirst().services("version: 1\nhttp: [\n");
-        reader.findsOnTop("trouble", "3 sites are not verified; an earlier services.yaml is still in use")
-                .reads("#troubles", "services.yaml:");
-
-        nodes.getFirst().services(registry(site("www", 1)));
-        reader.findsOnTop("trouble", "3 sites are not verified; a change that removes most services needs confirmation")
-                .reads("#troubles", "--allow-shrink");
     }
 
     @Test

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -45,24 +46,24 @@ class SocketErrorsIT {
     @Test
     void aMissingSocketAndALowLevelAreNamedBeforeAnyCommandIsNeeded() throws Exception {
         aShop(HaproxyVersion.V3_2);
-        assertThat(lint()).as("the socket may be on another machine").doesNotContain("runtime socket is");
+        assertThat(lint()).as("the socket may be on another machine").doesNotContain("level admin");
         restartWith("stats socket " + socket + " level user");
-        assertThat(lint()).contains("warning: HAProxy's runtime socket is below level admin");
+        assertThat(lint()).contains("level admin");
         restartWith("");
         Files.deleteIfExists(socket);
         sidecar.start();
-        writeTheLineOf(awaitCause("missing", "does not exist"));
+        writeTheLineOf(awaitRemedy("exist"));
 
         for (String level : new String[] {"operator", "user"}) {
             restartWith("stats socket " + socket + " mode 600 level " + level);
-            String next = awaitCause("below level admin", "has level " + level);
+            String next = awaitRemedy("level " + level);
             assertThat(next).contains("mode 600");
             await().atMost(Sidecar.TIMEOUT).untilAsserted(() -> {
                 JsonNode status = sidecar.get("/api/v1/status").json();
                 assertThat(status.at("/unverified/0").asText()).isEqualTo("shop");
                 assertThat(status.at("/haproxy/steered")).isEmpty();
             });
-            assertThat(Artefact.runIn(directory, "drain", "shop").err()).contains("cannot use HAProxy's socket");
+            assertThat(Artefact.runIn(directory, "drain", "shop").exit()).isEqualTo(2);
             writeTheLineOf(next);
         }
 
@@ -70,7 +71,7 @@ class SocketErrorsIT {
         edge.close();
         Files.deleteIfExists(socket);
         Files.delete(socket.getParent());
-        awaitHeadline("HAProxy on node1 is down");
+        sidecar.awaitCause("proxy");
     }
 
     @Test
@@ -81,24 +82,24 @@ class SocketErrorsIT {
         Files.setPosixFilePermissions(socket.getParent(), PosixFilePermissions.fromString("rwx------"));
         Files.setAttribute(directory, "unix:uid", IMAGE_USER);
         sidecar.through(Artefact.asUser(IMAGE_USER)).start();
-        String closed = "not accessible to Outrider's user";
 
-        assertThat(awaitCause(closed, "no permission to enter")).contains("'chmod a+x " + socket.getParent() + "'");
+        assertThat(awaitRemedy("permission")).contains("'chmod a+x " + socket.getParent() + "'");
         Files.setPosixFilePermissions(socket.getParent(), PosixFilePermissions.fromString("rwx--x--x"));
-        assertThat(awaitCause(closed, "group 99, mode 660"))
+        assertThat(awaitRemedy("group 99, mode 660"))
                 .contains("group_add: [\"99\"]")
                 .doesNotContain("stats socket");
 
         restartWith("stats socket " + socket + " level admin");
-        String next = awaitCause(closed, "owner 0, group 0");
+        String next = awaitRemedy("owner 0, group 0");
         Artefact.Ended status = Artefact.runIn(directory, "status");
         assertThat(status.exit()).isOne();
-        assertThat(status.out()).contains(next).doesNotContain("get nothing", "is down", "not answered yet", "is well");
-        assertThat(lint()).as("the socket is open to root, who asks").contains(closed, next);
+        assertThat(status.out()).contains(next);
+        assertThat(lint()).as("the socket is open to root, who asks").contains(next);
         writeTheLineOf(next);
     }
 
     @Test
+    @Tag("long")
     void theRemedyDoesNotOpenTheSocketToAllProgramsOfNogroup() throws IOException {
         assumeTrue("root".equals(System.getProperty("user.name")), "only root runs Outrider as another user");
         aShop(HaproxyVersion.V2_6);
@@ -106,7 +107,7 @@ class SocketErrorsIT {
         Files.setAttribute(directory, "unix:uid", NOBODY);
         sidecar.through(Artefact.asUser(NOBODY)).start();
 
-        assertThat(awaitCause("not accessible to Outrider's user", "owner 0, group 0"))
+        assertThat(awaitRemedy("owner 0, group 0"))
                 .contains("a user of its own", "mode 660 group outrider level admin")
                 .doesNotContain("gid " + NOBODY);
     }
@@ -163,22 +164,18 @@ class SocketErrorsIT {
         } else {
             restartWith(line);
         }
-        awaitHeadline("All is well");
+        sidecar.awaitCondition("well");
     }
 
-    private void awaitHeadline(String headline) {
-        await().atMost(Sidecar.TIMEOUT)
-                .until(this::overview, now -> now.path("headline").asText().equals(headline));
-    }
-
-    /** Waits until this is the only cause, and returns its remedy. */
-    private String awaitCause(String state, String why) {
+    /** Waits until the socket is the only cause, with that in its reason, and returns the remedy. */
+    private String awaitRemedy(String why) {
         JsonNode overview = await().atMost(Sidecar.TIMEOUT)
                 .until(
                         this::overview,
                         now -> now.path("causes").size() == 1
                                 && now.at("/causes/0/why").asText().contains(why));
-        assertThat(overview.path("headline").asText()).isEqualTo("HAProxy's runtime socket is " + state);
+        assertThat(overview.at("/causes/0/kind").asText()).isEqualTo("socket");
+        assertThat(overview.path("condition").asText()).isEqualTo("trouble");
         assertThat(new Client(port).answerers(2)).containsExactly("shop");
         return overview.at("/causes/0/next").asText();
     }

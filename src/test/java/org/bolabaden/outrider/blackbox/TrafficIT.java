@@ -4,16 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** Checks move traffic: the main job, with real programs on every side. */
+/** The main job: listed servers beside a hand-written haproxy.cfg, with real programs on every side. */
+@Execution(ExecutionMode.CONCURRENT)
 class TrafficIT {
     @TempDir
     Path directory;
@@ -23,31 +30,26 @@ class TrafficIT {
     private Nginx two;
     private Sidecar sidecar;
 
-    private Client clients() {
-        return new Client(haproxy.port("edge"));
-    }
-
-    private void haproxyWith(String... lines) {
-        haproxy = HaproxyProcess.of(HaproxyVersion.V2_6)
-                .frontend("edge", "site")
-                .backend("site", lines)
-                .start();
-    }
-
-    private void backends() {
+    @BeforeEach
+    void backends() {
         one = new Nginx("one", directory, "127.0.0.11", Sidecar.freePort()).start();
         two = new Nginx("two", directory, "127.0.0.12", Sidecar.freePort()).start();
+        sidecar = new Sidecar(directory);
+        services(100, 100);
     }
 
-    private Sidecar sidecar(String node) {
-        return new Sidecar(directory)
-                .watcher("node: %s%nhaproxy: {socket: %s}%n".formatted(node, haproxy.socket()))
-                .services(services(100, 100));
+    @AfterEach
+    void stopAll() {
+        sidecar.close();
+        if (haproxy != null) {
+            haproxy.close();
+        }
+        one.close();
+        two.close();
     }
 
-    private String services(int weightOfOne, int weightOfTwo) {
-        return """
-                version: 1
+    private void services(int weightOfOne, int weightOfTwo) {
+        sidecar.services("""
                 tcp:
                   site:
                     port: 8080
@@ -55,45 +57,40 @@ class TrafficIT {
                     backends:
                       - {host: 127.0.0.11, port: %d, weight: %d}
                       - {host: 127.0.0.12, port: %d, weight: %d}
-                """.formatted(one.port(), weightOfOne, two.port(), weightOfTwo);
+                """.formatted(one.port(), weightOfOne, two.port(), weightOfTwo));
+    }
+
+    private void start(HaproxyVersion version, String node, String... backend) {
+        haproxy = HaproxyProcess.of(version)
+                .masterWorker()
+                .frontend("edge", "site")
+                .backend("site", backend)
+                .start();
+        sidecar.watcher("node: %s%nhaproxy: {socket: %s}%n".formatted(node, haproxy.socket()))
+                .start();
+    }
+
+    private void startWithWrittenServers() {
+        start(
+                HaproxyVersion.V2_6,
+                "elsewhere",
+                "balance roundrobin",
+                "server first " + one.endpoint(),
+                "server second " + two.endpoint());
+    }
+
+    private Client clients() {
+        return new Client(haproxy.port("edge"));
     }
 
     private void awaitAnswerers(String... names) {
         await().atMost(Sidecar.TIMEOUT).until(() -> clients().answerers(6).equals(Set.of(names)));
     }
 
-    @AfterEach
-    void stopAll() {
-        for (AutoCloseable process : new AutoCloseable[] {sidecar, haproxy, one, two}) {
-            try {
-                if (process != null) {
-                    process.close();
-                }
-            } catch (Exception failed) {
-                throw new AssertionError(failed);
-            }
-        }
-    }
-
-    @Test
-    void serversThatHaproxyLacksAreAddedAndShareByWeight() {
-        backends();
-        haproxyWith("balance roundrobin");
-        sidecar = sidecar("elsewhere").services(services(50, 150)).start();
-
-        awaitAnswerers("one", "two");
-        Map<String, Integer> responses = clients().ask(400);
-
-        assertThat(responses.get("one")).isBetween(80, 120);
-        assertThat(responses.get("two")).isBetween(280, 320);
-    }
-
     @Tag(Artefact.EVERYDAY)
     @Test
     void theLocalBackendServesAloneAndThePeerTakesOverWhenItDies() {
-        backends();
-        haproxyWith("balance roundrobin");
-        sidecar = sidecar("127.0.0.11").start();
+        start(HaproxyVersion.V2_6, "127.0.0.11", "balance roundrobin");
         awaitAnswerers("one");
         sidecar.awaitStatus(two.endpoint(), "up");
         assertThat(clients().answerers(20)).containsExactly("one");
@@ -105,94 +102,118 @@ class TrafficIT {
         awaitAnswerers("one");
     }
 
-    @Test
-    void aHangingBackendLeavesRotationAndComesBack() {
-        backends();
-        haproxyWith("balance roundrobin");
-        sidecar = sidecar("elsewhere").start();
-        awaitAnswerers("one", "two");
+    @ParameterizedTest
+    @EnumSource
+    void addedServersShareByWeightAndADeadOneStaysOutOverAReloadAndARestart(HaproxyVersion version) throws Exception {
+        services(50, 150);
+        start(version, "elsewhere", "balance roundrobin");
+        await().atMost(Sidecar.TIMEOUT)
+                .untilAsserted(() -> assertThat(clients().ask(40)).isEqualTo(Map.of("one", 10, "two", 30)));
 
-        two.hang();
-        sidecar.awaitStatus(two.endpoint(), "down");
+        two.kill();
         awaitAnswerers("one");
-        assertThat(sidecar.backend(two.endpoint()).path("reason").asText()).contains("response_timeout");
-
-        two.wake();
-        awaitAnswerers("one", "two");
-    }
-
-    @Test
-    void aBackendWhoseHealthPageSaysNoGetsNothingFromTheStart() {
-        one = new Nginx("one", directory, "127.0.0.11", Sidecar.freePort()).start();
-        two = new Nginx("two", directory, "127.0.0.12", Sidecar.freePort())
-                .health("return 503")
-                .start();
-        haproxyWith("balance roundrobin");
-        sidecar = sidecar("elsewhere").start();
-        sidecar.awaitStatus(one.endpoint(), "up");
-        sidecar.awaitStatus(two.endpoint(), "down");
+        long worker = haproxy.read().worker().pid();
+        haproxy.reload();
+        await().atMost(Sidecar.TIMEOUT).until(() -> haproxy.read().worker().pid() != worker);
         awaitAnswerers("one");
 
-        assertThat(clients().answerers(50)).containsExactly("one");
-        assertThat(sidecar.backend(two.endpoint()).path("reason").asText()).contains("status:503");
+        haproxy.kill();
+        await().atMost(Sidecar.TIMEOUT).until(() -> sidecar.get("/health/ready").status() == 503);
+        assertThat(sidecar.awaitCause("proxy").path("condition").asText()).isEqualTo("down");
+        two.start();
+        haproxy.restart();
+        awaitAnswerers("one", "two");
     }
 
     @Test
-    void anOperatorsOwnServersAreAdoptedByTheirAddress() {
-        backends();
-        haproxyWith(
-                "balance roundrobin",
-                "server first 127.0.0.11:" + one.port(),
-                "server second 127.0.0.12:" + two.port());
-        sidecar = sidecar("elsewhere").start();
+    void aKillAndARestartOfTheSidecarCostNoRequestAndAStopGivesTheServersBack() {
+        startWithWrittenServers();
+        await().atMost(Sidecar.TIMEOUT)
+                .until(() ->
+                        sidecar.backend(two.endpoint()).at("/last_check/passed").asBoolean());
+        two.kill();
+        two.health("return 503").start();
+        sidecar.awaitStatus(two.endpoint(), "down");
+        awaitAnswerers("one");
 
-        awaitAnswerers("one", "two");
-        assertThat(haproxy.read().servers()).hasSize(2);
-    }
-
-    @Test
-    void aDeadBackendThatComesAndGoesCostsNoRequestWithRedispatch() {
-        backends();
-        haproxyWith("balance roundrobin", "option redispatch 1", "timeout connect 300ms");
-        sidecar = sidecar("elsewhere").start();
-        awaitAnswerers("one", "two");
-
-        try (Client.Load load = clients().load()) {
-            one.kill();
-            sidecar.awaitStatus(one.endpoint(), "down");
-            one.start();
-            sidecar.awaitStatus(one.endpoint(), "up");
-            awaitAnswerers("one", "two");
+        try (Client.Load load = clients().every(5)) {
+            sidecar.kill();
+            awaitRequests(load);
+            sidecar.start().awaitStatus(two.endpoint(), "down");
+            awaitRequests(load);
             load.stop();
-
-            // What was being answered by the process at the moment of kill -9 is lost with it: one for each client at
-            // most.
-            long lost = load.failures(Set.of("one", "two")).values().stream()
-                    .mapToLong(Long::longValue)
-                    .sum();
-            assertThat(lost).isLessThanOrEqualTo(4);
-            assertThat(load.requests()).isGreaterThan(100);
+            assertThat(load.failures(Set.of("one"))).isEmpty();
         }
+
+        assertThat(sidecar.stop()).isZero();
+        assertThat(clients().answerers(10)).containsExactly("one", "two");
+    }
+
+    private static void awaitRequests(Client.Load load) {
+        long before = load.requests();
+        await().atMost(Sidecar.TIMEOUT).until(() -> load.requests() > before + 200);
     }
 
     @Test
-    void anEditMovesTrafficWithinTheRunningSystem() {
-        backends();
-        haproxyWith("balance roundrobin");
-        sidecar = sidecar("elsewhere").start();
-        awaitAnswerers("one", "two");
+    void aCheckThatHasNeverPassedTakesNoServerOut() {
+        for (Nginx backend : List.of(one, two)) {
+            backend.kill();
+            backend.health("return 404").start();
+        }
 
-        sidecar.services("""
-                version: 1
-                tcp:
-                  site:
-                    port: 8080
-                    backends: [{host: 127.0.0.12, port: %d}]
-                """.formatted(two.port()));
-        awaitAnswerers("two");
-        assertThat(sidecar.get("/api/v1/backends").json()).hasSize(1);
+        startWithWrittenServers();
 
-        sidecar.services(services(100, 100));
-        awaitAnswerers("one", "two");
+        for (Nginx backend : List.of(one, two)) {
+            sidecar.awaitEvent(
+                    "check_never_passed",
+                    event -> event.path("backend").asText().equals(backend.endpoint()));
+        }
+        assertThat(clients().answerers(6)).containsExactly("one", "two");
+    }
+
+    @Test
+    void aServerWithoutACheckThatFailsOnlyOursServesWhenNoOtherIsLeft() {
+        two.kill();
+        two.health("return 503").start();
+        startWithWrittenServers();
+        awaitAnswerers("one");
+
+        one.kill();
+
+        await().atMost(Sidecar.TIMEOUT)
+                .until(() -> !haproxy.server("site", "first").serving()
+                        && haproxy.server("site", "second").serving());
+        assertThat(clients().answerers(8)).containsExactly("two");
+    }
+
+    @Test
+    void aServerThatHaproxyItselfHasTakenOutIsShownAsOutAndStandsInForNoOther() {
+        start(
+                HaproxyVersion.V2_6,
+                "elsewhere",
+                "option httpchk GET /",
+                "http-check expect rstring one",
+                "server first " + one.endpoint(),
+                "server second %s check inter 200ms".formatted(two.endpoint()));
+
+        await().atMost(Sidecar.TIMEOUT)
+                .until(() -> sidecar.backend(two.endpoint()).at("/out/state").asText(), "down"::equals);
+
+        assertThat(sidecar.backend(two.endpoint()).path("serving").asBoolean()).isFalse();
+        assertThat(sidecar.get("/metrics", "text/plain").body())
+                .contains("outrider_service_healthy_backends{service=\"site\"} 1");
+        assertThat(Artefact.runIn(directory, "drain", "site/" + one.endpoint()).exit())
+                .isEqualTo(2);
+    }
+
+    @Test
+    void aServiceThatHaproxyLacksIsNamedAndCannotBeDrained() {
+        sidecar.services(
+                "http: {site: {backends: ['%s']}, blog: {backends: ['%s']}}".formatted(one.endpoint(), two.endpoint()));
+
+        start(HaproxyVersion.V2_6, "elsewhere", "server first " + one.endpoint());
+
+        assertThat(sidecar.awaitCause("not_steered").path("subject").asText()).isEqualTo("blog");
+        assertThat(Artefact.runIn(directory, "drain", "blog").exit()).isEqualTo(2);
     }
 }

@@ -18,14 +18,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import org.bolabaden.outrider.support.http.PlainHttpServer;
 
 /**
  * Imitates Cloudflare's published API for example.org and the zones that a test adds: tokens, paging, errors and the
- * rate limit. A test can also stop and restart it, make it fail, and hold a call before or after it takes effect.
+ * rate limit. A test can also stop and restart it, and make it fail.
  */
 public final class CloudflareStandIn implements AutoCloseable {
     public static final String TOKEN = "tok-Abc123_xyz-secret";
@@ -37,40 +34,15 @@ public final class CloudflareStandIn implements AutoCloseable {
     private final Map<String, String> zones = new LinkedHashMap<>(Map.of("example.org", ZONE));
     private final List<String> calls = new CopyOnWriteArrayList<>();
     private final Deque<Long> spent = new ArrayDeque<>();
-    private final List<Hold> holds = new CopyOnWriteArrayList<>();
     private final Set<String> everEmpty = new TreeSet<>();
     private PlainHttpServer server;
     private int port;
     private int made;
     private volatile int failing;
-    private volatile String token = TOKEN;
+
     private volatile int limit = 1_200;
     private volatile Duration window = Duration.ofMinutes(5);
     private volatile boolean hanging;
-
-    /** A call that is held back. */
-    public static final class Hold {
-        private final Predicate<String> which;
-        private final boolean afterwards;
-        private final CountDownLatch arrived = new CountDownLatch(1);
-        private final CountDownLatch released = new CountDownLatch(1);
-
-        private Hold(Predicate<String> which, boolean afterwards) {
-            this.which = which;
-            this.afterwards = afterwards;
-        }
-
-        /** Waits until the call arrives. */
-        public void awaitCall() throws InterruptedException {
-            if (!arrived.await(60, TimeUnit.SECONDS)) {
-                throw new AssertionError("nobody made the call");
-            }
-        }
-
-        public void release() {
-            released.countDown();
-        }
-    }
 
     public CloudflareStandIn() throws IOException {
         start();
@@ -97,11 +69,6 @@ public final class CloudflareStandIn implements AutoCloseable {
         failing = times;
     }
 
-    /** Requires this token from now on, as if the old one had expired. */
-    public void wants(String other) {
-        token = other;
-    }
-
     /** Takes calls and answers none. */
     public void hanging(boolean now) {
         hanging = now;
@@ -110,13 +77,6 @@ public final class CloudflareStandIn implements AutoCloseable {
     public void limit(int requests, Duration within) {
         limit = requests;
         window = within;
-    }
-
-    /** Holds back the next call that fits, such as {@code DELETE …}, before it has its effect, or after. */
-    public Hold hold(Predicate<String> which, boolean afterwards) {
-        Hold hold = new Hold(which, afterwards);
-        holds.add(hold);
-        return hold;
     }
 
     /** The calls that were made, each as {@code METHOD PATH?QUERY}. */
@@ -183,19 +143,13 @@ public final class CloudflareStandIn implements AutoCloseable {
             String call = exchange.getRequestMethod() + " " + path + (query == null ? "" : "?" + query);
             calls.add(call);
             String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-            Hold hold = holds.stream()
-                    .filter(one -> one.which.test(call))
-                    .findFirst()
-                    .orElse(null);
-            if (hold != null) {
-                holds.remove(hold);
-            }
+
             if (hanging) {
                 Thread.sleep(Duration.ofMinutes(2));
             }
-            wait(hold, false);
+
             Reply reply = reply(exchange, call, path, query(query), body);
-            wait(hold, true);
+
             byte[] bytes = reply.body.getBytes(StandardCharsets.UTF_8);
             exchange.getResponseHeaders().set("Content-Type", "application/json");
             reply.headers.forEach(exchange.getResponseHeaders()::set);
@@ -203,13 +157,6 @@ public final class CloudflareStandIn implements AutoCloseable {
             exchange.getResponseBody().write(bytes);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
-        }
-    }
-
-    private static void wait(Hold hold, boolean afterwards) throws InterruptedException {
-        if (hold != null && hold.afterwards == afterwards) {
-            hold.arrived.countDown();
-            hold.released.await(60, TimeUnit.SECONDS);
         }
     }
 
@@ -248,7 +195,7 @@ public final class CloudflareStandIn implements AutoCloseable {
                     .put("message", "Invalid format for Authorization header");
             return Reply.of(400, refused);
         }
-        if (!authorization.equals("Bearer " + token)) {
+        if (!authorization.equals("Bearer " + TOKEN)) {
             return Reply.of(403, error(9109, "Invalid access token"));
         }
         return route(call.substring(0, call.indexOf(' ')), path, query, body);
@@ -416,7 +363,7 @@ public final class CloudflareStandIn implements AutoCloseable {
 
     @Override
     public void close() {
-        holds.forEach(Hold::release);
+
         stop();
     }
 }
