@@ -214,7 +214,8 @@ class ProjectsBehindTraefikTest {
     void aRedirectHasNoHolder() throws IOException {
         decision = node.reads(Configs.api(
                         "- {name: websecure, address: ':443', http: {tls: {}}}",
-                        "- {name: www@docker, rule: '%s', entryPoints: [websecure], tls: {}, service: noop@internal, middlewares: [moved]}".formatted(RULE),
+                        "- {name: www@docker, rule: '%s', entryPoints: [websecure], tls: {}, service: noop@internal, middlewares: [moved]}"
+                                .formatted(RULE),
                         "[{name: noop@internal}]",
                         "[{name: moved@docker, redirectRegex: {regex: '.*', replacement: 'https://example.org/'}}]"))
                 .decides(now);
