@@ -45,7 +45,8 @@ record RedeployScope(
                             sidecar, subject -> name.map(site -> site + here).equals(Optional.of(subject)))
                     .or(() -> RefusedCopies.first(sidecar, subject -> subject.endsWith(here))
                             .map(refusal -> absent.getMessage() + "; " + refusal))
-                    .map(message -> new IOException(message + " To update a refused copy, run your command without redeploy.", absent))
+                    .map(message -> new IOException(
+                            message + " To update a refused copy, run your command without redeploy.", absent))
                     .orElse(absent);
         }
     }

@@ -49,9 +49,16 @@ public record TurnHandovers(Map<ClaimedPlace, Handover> byPlace) {
             }
         });
         // A copy's ports wait for its host names, whose clients reach it for longer.
-        Set<NodeName> withNames = next.entrySet().stream().filter(one -> !one.getKey().isPort()).map(one -> one.getValue().from).collect(Collectors.toSet());
+        Set<NodeName> withNames = next.entrySet().stream()
+                .filter(one -> !one.getKey().isPort())
+                .map(one -> one.getValue().from)
+                .collect(Collectors.toSet());
         // A clock that was set back ends the wait too.
-        next.values().removeIf(one -> Duration.between(one.lagged, now).abs().compareTo(withNames.contains(one.from) ? FOR_TRAEFIK : FOR_HAPROXY) >= 0);
+        next.values()
+                .removeIf(one -> Duration.between(one.lagged, now)
+                                .abs()
+                                .compareTo(withNames.contains(one.from) ? FOR_TRAEFIK : FOR_HAPROXY)
+                        >= 0);
         return new TurnHandovers(next);
     }
 
