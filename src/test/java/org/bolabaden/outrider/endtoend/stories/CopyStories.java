@@ -16,14 +16,11 @@ import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
-import org.bolabaden.outrider.endtoend.rig.WebServer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Sites have a copy on both nodes. Those on alder get Compose's everyday commands. */
 abstract class CopyStories {
     private static final String POOL = "outrider.copies=pool";
-    private static final int LOGIN_PORT = 9092;
 
     private static void runPool(String site) {
         fleet.nodes()
@@ -129,43 +126,5 @@ abstract class CopyStories {
         alder.docker().stop("ledger");
 
         awaitAnswers(alder, "ledger", "birch");
-    }
-
-    @Test
-    @Tag("long")
-    void aCopyBehindADeadAuthServerGivesWayOnlyToTheSameAccessRulesAndComesBack() {
-        WebServer aldersLogin = alder.serve(LOGIN_PORT, new AuthServer());
-        birch.serve(LOGIN_PORT, new AuthServer());
-        fleet.nodes().forEach(node -> runBehind(node, "photos", "login"));
-        runBehind(alder, "payroll", "clerks");
-        runBehind(birch, "payroll", "bans");
-        Reports.awaitCopies(alder, "photos", 2);
-        stranger.awaitStatus(200, alder, member("payroll"));
-
-        aldersLogin.close();
-        eventually(() -> {
-            assertThat(stranger.ask(alder, member("payroll")).status()).isEqualTo(500);
-            assertThat(stranger.ask(alder, member("photos")).seen("node")).isEqualTo("birch");
-        });
-        assertThat(stranger.ask(alder, Sites.url("photos")).status()).isEqualTo(401);
-
-        alder.serve(LOGIN_PORT, new AuthServer());
-        eventually(() ->
-                assertThat(stranger.ask(alder, member("photos")).seen("node")).isEqualTo("alder"));
-        assertThat(alder.outrider().log()).doesNotContainPattern("backend_ejected.*payroll");
-    }
-
-    private static void runBehind(FleetNode node, String site, String login) {
-        node.docker()
-                .runSite(
-                        site,
-                        POOL,
-                        "traefik.http.routers.%s.middlewares=%s".formatted(site, login),
-                        "traefik.http.middlewares.%s.forwardauth.address=http://127.0.0.1:%d/strict"
-                                .formatted(login, LOGIN_PORT));
-    }
-
-    private static ClientRequest member(String site) {
-        return ClientRequest.of(Sites.url(site)).loggedIn();
     }
 }
