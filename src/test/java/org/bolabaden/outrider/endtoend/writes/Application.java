@@ -5,6 +5,7 @@ import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.bolabaden.outrider.endtoend.rig.Container;
 import org.bolabaden.outrider.endtoend.rig.EchoApplication;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
@@ -18,12 +19,17 @@ final class Application {
     private final Container container;
     private final List<InetSocketAddress> addresses;
     private final String copy;
-    private final Runnable onWrite;
+    private final Consumer<String> onWrite;
     private final List<WebServer> servers = new ArrayList<>();
     private String name;
 
     /** Creates the container. Its answers name that copy. */
-    Application(FleetNode node, Container container, List<InetSocketAddress> addresses, String copy, Runnable onWrite) {
+    Application(
+            FleetNode node,
+            Container container,
+            List<InetSocketAddress> addresses,
+            String copy,
+            Consumer<String> onWrite) {
         this.node = node;
         this.container = container;
         this.addresses = addresses;
@@ -49,7 +55,7 @@ final class Application {
             return new StreamApplication().answer(request, connection);
         }
         if (request.method().equals("POST")) {
-            onWrite.run();
+            onWrite.accept(request.header("Host") + " " + request.header("Connection"));
         }
         StringBuilder text = new StringBuilder("container=%s\ncopy=%s\n".formatted(container.id(), copy));
         request.headers().forEach((header, value) -> text.append(header + "=" + value + "\n"));

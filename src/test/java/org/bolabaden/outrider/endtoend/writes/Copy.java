@@ -71,7 +71,7 @@ final class Copy {
             String itsProject = project.kind() == Kind.DATABASE ? folder : folder + "-postgres";
             Container container =
                     container(itsProject + "-db-1", itsProject, "db", Map.of()).mounting(volume());
-            database = Optional.of(new Application(node, container, List.of(ownAddress(container)), "", () -> {}));
+            database = Optional.of(new Application(node, container, List.of(ownAddress(container)), "", _ -> {}));
         }
     }
 
@@ -173,7 +173,7 @@ final class Copy {
                 publishes ? container.publishedAt(publishedAddress().getPort()) : container,
                 publishes ? List.of(ownAddress(container), publishedAddress()) : List.of(ownAddress(container)),
                 copy,
-                () -> writes.take(copy));
+                door -> writes.take(copy, door));
     }
 
     /** Two folders on one node cannot publish the same port. */

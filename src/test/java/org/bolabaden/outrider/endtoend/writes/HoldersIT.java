@@ -142,6 +142,7 @@ class HoldersIT {
                 new Operator(fleet, alder).redeploys(here::updateWithANewVolume, project.service());
         assertThat(released.exit()).as(released.text()).isZero();
         there.create();
+        sites.awaitHeard();
         for (List<Copy> move : List.of(List.of(here, there), List.of(there, here), List.of(here, renamed))) {
             move.getFirst().down();
             move.getLast().up();
@@ -158,8 +159,8 @@ class HoldersIT {
         Copy rival = sites.up(holder.project(), birch);
         sites.awaitRefused(rival);
 
-        Pki.Programs.Ended updated = new Operator(fleet, birch).redeploys(rival::update, name, "--timeout", "5s");
-        assertThat(updated.exit()).isOne();
+        Pki.Programs.Ended updated = birch.outrider().run("redeploy", name, "--timeout", "5s", "--", "true");
+        assertThat(updated.exit()).isNotZero();
         assertThat(updated.text()).contains("outrider forget " + name);
         Reports.eventually(() -> assertThat(phone.since(Instant.EPOCH, "warn"))
                 .filteredOn(message -> message.text().contains(name))

@@ -78,10 +78,7 @@ final class Owner {
     Optional<String> splitWrites() {
         return isPool() || writes.wentOnlyTo(homes)
                 ? Optional.empty()
-                : Optional.of("the data were in %s, and the writes went to %s"
-                        .formatted(
-                                homes,
-                                writes.turns().stream().limit(homes.size() + 3).toList()));
+                : Optional.of("the data were in %s, and the writes went to %s".formatted(homes, writes));
     }
 
     void endRound(Trouble trouble) {

@@ -154,7 +154,9 @@ final class WrittenFleet implements AutoCloseable {
 
     /** Asserts that these copies took their project's writes one after the other, and that no other took any. */
     void assertWritesWentTo(Copy... inTurn) {
-        assertThat(writes.get(inTurn[0].project()).turns())
+        Writes taken = writes.get(inTurn[0].project());
+        assertThat(taken.turns())
+                .as(taken::toString)
                 .isEqualTo(Stream.of(inTurn).map(Copy::toString).toList());
     }
 
