@@ -18,7 +18,7 @@ import org.bolabaden.outrider.endtoend.rig.PassthroughSites;
 /**
  * The containers of one host in the two forms that Traefik reads: a file, and Docker's labels. A server is written
  * {@code container://NAME} for HTTP, and else {@code tcp://NAME}, {@code tls://NAME}, {@code greeting://NAME} or
- * {@code udp://NAME}. Outrider's own labels stand under {@code outrider}, and only Docker has them.
+ * {@code udp://NAME}. Outrider's own labels stand under {@code outrider}, and only Docker has them. All containers say that they are pools, because one Traefik would share their clients.
  */
 public final class Labels {
     private static final List<String> PROTOCOLS = List.of("http", "tcp", "udp");

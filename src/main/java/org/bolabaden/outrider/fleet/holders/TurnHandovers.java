@@ -48,11 +48,16 @@ public record TurnHandovers(Map<ClaimedPlace, Handover> byPlace) {
                 next.put(holder.place(), lags ? new Handover(known.from, known.began, now) : known);
             }
         });
+        // A copy's ports wait for its host names, whose clients reach it for longer.
+        Set<NodeName> withNames = next.entrySet().stream()
+                .filter(one -> !one.getKey().isPort())
+                .map(one -> one.getValue().from)
+                .collect(Collectors.toSet());
         // A clock that was set back ends the wait too.
-        next.entrySet()
-                .removeIf(one -> Duration.between(one.getValue().lagged, now)
+        next.values()
+                .removeIf(one -> Duration.between(one.lagged, now)
                                 .abs()
-                                .compareTo(one.getKey().isPort() ? FOR_HAPROXY : FOR_TRAEFIK)
+                                .compareTo(withNames.contains(one.from) ? FOR_TRAEFIK : FOR_HAPROXY)
                         >= 0);
         return new TurnHandovers(next);
     }

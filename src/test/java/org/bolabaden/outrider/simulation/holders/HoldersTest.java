@@ -209,6 +209,20 @@ class HoldersTest {
     }
 
     @Test
+    void aCopysPortStaysClosedForAsLongAsItsSite() {
+        up(1, "shop", IN_TURN).hasSite = true;
+        up(2, "shop", IN_TURN).hasSite = true;
+        fleet.settle();
+
+        fleet.drain(node(1), false);
+        fleet.rounds(100);
+        fleet.now = fleet.now.plusSeconds(2);
+        fleet.rounds(100);
+
+        assertThat(node(3).write(5432)).isEmpty();
+    }
+
+    @Test
     void aFailoverFromAStoppedCopyHasNoPause() {
         Database first = up(1, "shop", IN_TURN);
         Database second = up(2, "shop", IN_TURN);
