@@ -145,7 +145,7 @@ class HoldersIT {
         sites.awaitHeard();
         for (List<Copy> move : List.of(List.of(here, there), List.of(there, here), List.of(here, renamed))) {
             move.getFirst().down();
-            move.getLast().up();
+            move.getLast().paced(Duration.ofSeconds(1)).up();
             sites.awaitServedBy(move.getLast());
         }
 
