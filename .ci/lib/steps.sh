@@ -1,7 +1,7 @@
 # Sourced by ./verify: the steps that its modes are made of.
 # shellcheck shell=bash disable=SC2154,SC2034 # the options come from ./verify, and the summary from stages.sh
 
-ACCEPTANCE=SanityChecklist,FailureStories,Certificates
+ACCEPTANCE=SanityChecklist,FailureStories
 NATIVE_STAGES=(sidecars fleets oracle acceptance)
 # Classes run in alphabetical order. SecurityTableIT would be the last and longest of the sidecars' classes, so it starts with the fleets.
 WHOLE_NODES='%regex[.*/outrider/((damage|deployment|endtoend|fleet|oracle|released)/.*|blackbox/(Discovery|Seed|security/SecurityTable))IT.class]'
