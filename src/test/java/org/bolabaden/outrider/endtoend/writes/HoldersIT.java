@@ -201,7 +201,7 @@ class HoldersIT {
 
     @Test
     @ResourceLock(NODES)
-    void aDrainPassesTheTurnWithItsSessionsAndNoTwoCopiesWriteAtOnce() throws IOException {
+    void aDrainPassesTheTurnWithItsSessionsAndNoSwitchHasTwoWriters() throws IOException {
         Project ledger = sites.project("one-at-a-time", EACH_KIND);
         Copy first = sites.up(ledger, birch);
         Copy vault = sites.up(sites.project("single", Door.ROUTER, Door.TCP_ROUTER), birch);
@@ -210,6 +210,9 @@ class HoldersIT {
         Operator operator = new Operator(fleet, birch);
 
         awaitRelays(first);
+        sites.awaitServedBy(first);
+        // A standby's own Traefik serves it for a moment at its start, as the limits say.
+        sites.countAnew(ledger);
         try (OpenSessions withLedger = sessions(ledger);
                 OpenSessions withVault = sessions(vault.project())) {
             Pki.Programs.Ended refused = birch.outrider().run("drain", "birch");
