@@ -65,8 +65,11 @@ record HolderRules(
         ApplicationCopyId id = new ApplicationCopyId(
                 nodeOfApplication(first, known), first.id().application());
         boolean asked = fleet.hasAskedAll() && !stored.waits();
-        boolean writes =
-                asked && stored.hasHeardAPeer() && first.node().equals(fleet.self()) && candidates.knowsOwn(place);
+        boolean writes = asked
+                && stored.hasHeardAPeer()
+                && first.node().equals(fleet.self())
+                && candidates.knowsOwn(place)
+                && !mayRankBehindASilentNode(first);
         HolderRecord holder =
                 HolderRecord.first(place, writes ? 1 : 0, id, first.copyPolicy(), HolderRecord.State.HOLDS);
         boolean early = inherited || (fleet.hasAskedAll() && stored.knowledge() != StoredHolders.Knowledge.LOST);
@@ -76,6 +79,18 @@ record HolderRules(
                         || (candidates.copyPolicy(holder) == CopyPolicy.ONE_PROJECT && !stored.mayHaveMissedAHolder())
                 ? holder
                 : HolderRecord.first(place, 0, id, first.copyPolicy(), HolderRecord.State.UNDECIDED);
+    }
+
+    /** A name that was contested before it had a holder has only ranks. The older rival keeps it while its node is silent. */
+    private boolean mayRankBehindASilentNode(HolderCandidate candidate) {
+        ClaimRank.Of claim = new ClaimRank.Of(candidate.claim());
+        List<ClaimRank> ranks =
+                stored.ranks().stream().filter(rank -> !rank.ended()).toList();
+        return ranks.stream()
+                .filter(own -> own.claim().equals(claim))
+                .anyMatch(own -> ranks.stream()
+                        .anyMatch(other -> other.since().isBefore(own.since())
+                                && !fleet.hears(other.claim().node())));
     }
 
     /** A container that is a second copy at one place is so at a new one too, even if it asks for that one first. */
