@@ -5,7 +5,7 @@ import unittest
 from test_stages import printed
 
 ORDINARY = "org.bolabaden.outrider.blackbox.MetricsIT"
-OF_GUARDS = "org.bolabaden.outrider.endtoend.stories.HeaderHopAccessControlIT"
+OF_GUARDS = "org.bolabaden.outrider.blackbox.ReadTokenIT"
 WRONG = "org.opentest4j.AssertionFailedError: \n\nexpected: 401\n but was: 200"
 LATE = "org.awaitility.core.ConditionTimeoutException: Condition was not fulfilled within 1 minutes."
 SLOW = "java.lang.AssertionError: \n\nExpecting actual:\n  2.31s\nto be less than:\n  2s"
@@ -51,13 +51,13 @@ class SecondTry(unittest.TestCase):
         failed = log((f"{ORDINARY}.asks", f"{WRONG}\n\tat Some.frame(Some.java:1)"), (OF_GUARDS, LATE))
         summary = printed('tests() { printf %s "$1"; false; }; stage native tests "$1" >/dev/null; print_summary', failed)
         self.assertIn("verify: failure: native: MetricsIT.asks: AssertionFailedError: expected: 401 but was: 200", summary)
-        self.assertIn(f"verify: failure: native: HeaderHopAccessControlIT: {LATE.removeprefix('org.awaitility.core.')}", summary)
+        self.assertIn(f"verify: failure: native: ReadTokenIT: {LATE.removeprefix('org.awaitility.core.')}", summary)
 
     def test_a_login_that_does_not_shut_in_time_stands(self) -> None:
         self.assertEqual(after_failing_once(log((f"{OF_GUARDS}.asks", LATE))), RED)
 
     def test_a_fleet_that_did_not_come_up_is_repeated_for_guards_too(self) -> None:
-        self.assertEqual(after_failing_once(log((OF_GUARDS, LATE))), ["no", "verify: second try: native: HeaderHopAccessControlIT"])
+        self.assertEqual(after_failing_once(log((OF_GUARDS, LATE))), ["no", "verify: second try: native: ReadTokenIT"])
 
     def test_a_missed_deadline_does_not_cover_a_wrong_answer_beside_it(self) -> None:
         self.assertEqual(after_failing_once(log((f"{ORDINARY}.waits", LATE), (f"{ORDINARY}.asks", WRONG))), RED)

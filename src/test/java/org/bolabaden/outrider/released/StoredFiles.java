@@ -17,9 +17,10 @@ import java.util.stream.Stream;
 
 /** Checks that stored JSON is read whole: each of its values is there when it is written again, in whatever form. */
 public final class StoredFiles {
-    /** The places of values that a release wrote only for older programs, or for pools without a label. */
+    /** The places of values that a release wrote only for older programs, or to guess from mounts which copies are a pool. */
     static final Pattern FOR_OLDER_PROGRAMS = Pattern.compile(
-            ".*/((guarded_)?routes/\\d+/(secure|plain|priority|allowed/\\d+)|former_pools/\\d+|excused|ages/.*)|/pools/.*");
+            ".*/((guarded_)?routes/\\d+/(secure|plain|priority|allowed/\\d+)|former_pools/\\d+|excused|ages/.*)"
+ + "|/pools/.*|.*/places/\\d+/data/.*");
 
     private StoredFiles() {}
 
