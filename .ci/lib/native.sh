@@ -21,8 +21,8 @@ with_graalvm() { # GRAALVM_HOME COMMAND...
     local home=$1 jdk=$1
     shift
     if [ -x "$home/jdk/bin/javac" ]; then jdk=$home/jdk; fi
-    # A quarter of the memory, because the machine may be shared (4 GB were the most that a build took).
-    GRAALVM_HOME=$home JAVA_HOME=$jdk NI_RAM_PERCENT=${NI_RAM_PERCENT:-25} "$@"
+    # A build keeps up to 5 GB alive. The room above that spares collections, and the rest is for what runs beside it.
+    GRAALVM_HOME=$home JAVA_HOME=$jdk NI_RAM_PERCENT=${NI_RAM_PERCENT:-45} "$@"
 }
 
 # Prints a name that changes with all that the executable is made of: the sources, the libraries' versions, the compiler and its JDK.

@@ -73,7 +73,6 @@ test_scripts() {
 
 # Does all that only computes, and so keeps both processors busy. No test with a deadline may run meanwhile.
 compile_and_compute() {
-    begin released .ci/released
     begin image build_image
     begin untimed tests_of untimed
     test_scripts
