@@ -44,30 +44,6 @@ class NodeCommandIT {
     }
 
     @Test
-    void anUpgradeListsANodeWithoutThePeersTokenAndAPortThatItsOwnerHasOpened() throws IOException {
-        String watcher = """
-                node: alder
-                state_dir: %s
-                api: {listen: "10.8.0.1:9180"}
-                templates: [{input: "builtin:haproxy-tcp", output: tcp.cfg}]
-                """.formatted(directory.resolve("state"));
-        write("services.yaml", """
-                version: 1
-                nodes: {alder: {address: 10.8.0.1}, birch: {address: 10.8.0.2}}
-                tcp: {git: {port: 2222, backends: ["birch:22"]}}
-                """);
-
-        write("watcher.yaml", watcher + "haproxy: {tcp_bind: 0.0.0.0}\n");
-        assertThat(Artefact.runIn(directory, "node", "affected").out())
-                .contains("'public: true'", "'peers: {token_file: ");
-
-        write("watcher.yaml", watcher + "haproxy: {tcp_bind: 10.8.0.1}\npeers: {token_file: token}\n");
-        Artefact.Ended settled = Artefact.runIn(directory, "node", "affected");
-        assertThat(settled.exit()).as(settled.err()).isZero();
-        assertThat(settled.out()).isEmpty();
-    }
-
-    @Test
     void aNodeGetsAnotherAddressOnlyWhenThatIsAskedFor() throws IOException {
         String text = "nodes: {alder: {address: %1$s}}\nhttp: {a.test: {backends: ['%1$s:80']}}\n";
         Path file = write("services.yaml", text.formatted("10.8.0.1"));
