@@ -113,7 +113,7 @@ is_current() { # FILE SOURCE...
 }
 
 # Runs the tests of a stage of the gate, without the classes that have passed on the same inputs. A later option overrides an earlier one.
-# The tests of single sidecars mostly wait, so six of them run side by side. Two cores carry three fleets of whole nodes, but only one of the
+# The tests of single sidecars mostly wait, so six of them run side by side. Two cores carry four fleets of whole nodes, but only one of the
 # oracle's, which read hundreds of routers each second, or one under load. A fleet that waits for a processor goes on polling, so more at a time
 # cost more in all. Where the native executable runs the black-box tests, the JVM build gets those that cover what differs.
 tests_of() { # STAGE [OPTION...]
@@ -123,7 +123,7 @@ tests_of() { # STAGE [OPTION...]
         unit) processes=7 classes='*Test' run=(unit_tests) tags=("$NOT_LONG,untimed" -Dgroups=slow) ;;
         jvm) processes=2 classes='*IT' run=(black_box) tags+=(-Dgroups=both) ;;
         sidecars) processes=6 classes="*IT,!$WHOLE_NODES" ;;
-        fleets) processes=3 classes="$WHOLE_NODES,!OracleIT" ;;
+        fleets) processes=4 classes="$WHOLE_NODES,!OracleIT" ;;
         oracle) processes=1 classes=OracleIT ;;
         acceptance) processes=1 classes=$ACCEPTANCE ;;
     esac
