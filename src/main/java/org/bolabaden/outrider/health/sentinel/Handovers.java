@@ -29,6 +29,9 @@ final class Handovers {
 
     // Until a Sentinel has told its own setting, the shortest usual one is assumed.
     private static final Duration USUAL_DOWN_AFTER = Duration.ofSeconds(1);
+    // The last pause is not renewed, so it has to cover the demotion's round trips on a busy host. The demotion ends
+    // it.
+    private static final Duration FOR_THE_DEMOTION = Duration.ofSeconds(3);
 
     private final SentinelConnector connector;
     private final Supplier<Map<Endpoint, PrimaryInfo>> infos;
@@ -110,14 +113,17 @@ final class Handovers {
                     }
                 });
             case Handover.Command.Demote(Endpoint next) ->
-                old.demote(next).whenComplete((_, failed) -> {
-                    if (failed != null && warns) {
-                        events.emit(Event.warn("primary_move_unsafe")
-                                .service(service.service())
-                                .backend(old.address())
-                                .reason(old.notDemoted(failed)));
-                    }
-                });
+                old.pause(FOR_THE_DEMOTION)
+                        .handle((_, _) -> next)
+                        .thenCompose(old::demote)
+                        .whenComplete((_, failed) -> {
+                            if (failed != null && warns) {
+                                events.emit(Event.warn("primary_move_unsafe")
+                                        .service(service.service())
+                                        .backend(old.address())
+                                        .reason(old.notDemoted(failed)));
+                            }
+                        });
         };
     }
 
