@@ -70,6 +70,10 @@ public final class StoredFiles {
     }
 
     private static void collect(String pointer, JsonNode node, Map<String, JsonNode> values) {
+        // An empty volume is served now, so the note on one is dropped.
+        if (pointer.matches(".*/notes/\\d+") && node.path("kind").asText().equals("empty")) {
+            return;
+        }
         if (node.isValueNode()) {
             values.put(pointer, node);
         }
