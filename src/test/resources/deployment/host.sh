@@ -22,7 +22,8 @@ mount --bind /run/etc /etc
 mount -t tmpfs -o mode=755 none /var/lib
 mount -t tmpfs -o mode=755 none /usr/local/bin
 echo "127.0.0.1 localhost" >/etc/hosts
-echo "nameserver 127.0.0.1" >/etc/resolv.conf
+# No name server runs here, and behind some firewalls "hostname -f" would wait ten seconds for one.
+printf '%s\n' "nameserver 127.0.0.1" "options timeout:1 attempts:1" >/etc/resolv.conf
 sed -i 's|^root:.*|root:*:0:0::/run/home:/bin/bash|' /etc/passwd
 printf '%s\n' "IdentityFile /run/home/${key##*/}" "StrictHostKeyChecking no" "LogLevel ERROR" >/etc/ssh/ssh_config
 
