@@ -21,7 +21,9 @@ def words(commands: str) -> list[str]:
 
 def has_tests(source: Path) -> bool:
     text = source.read_text(encoding="utf-8")
-    return bool(re.search(r"^ *@(\w*Test|TestFactory|Property)\b", text, re.MULTILINE)) and f"abstract class {source.stem}" not in text
+    return bool(re.search(r"^ *@(\w*Test|TestFactory|Property)\b", text, re.MULTILINE)) and not re.search(
+        rf"(abstract class|@interface) {source.stem}\b", text
+    )
 
 
 class LongTests(unittest.TestCase):
