@@ -11,7 +11,7 @@
 #   --name NAME                this node's name; default: the host's name in that domain
 #   --address ADDRESS          the private address at which other nodes reach it; default: the only one that it has
 #   --public-address ADDRESS   for its DNS record, where CF_DNS_API_TOKEN is set; default: asked of two echo services
-#   --public, --private        whether its sites are meant for the internet; default: public if it has a public address, else asked
+#   --public, --private        whether the internet reaches it, also by a forwarded port, a tunnel or a load balancer; no default
 #   --profiles "edge redis"    what runs here: edge, redis, observability or logs; default: edge
 #   --entry-points HTTP,HTTPS  the names that your labels give Traefik's entry points at ports 80 and 443; default: web,websecure
 #   --beside                   keep the Traefik that runs on this host: docs/own-proxies.md#keep-your-own-traefik; the default on a new host that has one

@@ -8,7 +8,7 @@
 #       --name NAME                the node's name; default: the host's name in the fleet's domain
 #       --address ADDRESS          its private address; default: the one by which the host reaches this node
 #       --public-address ADDRESS   for its DNS record; default: asked of two echo services
-#       --public, --private        whether its sites are meant for the internet; default: public if it has a public address, else asked
+#       --public, --private        whether the internet reaches it, also by a forwarded port, a tunnel or a load balancer; no default
 #       --profiles "edge redis"    what runs there; default: as here, with logs in place of observability
 #       --container NAME           with the profile beside: the container of the host's Traefik, where several run
 #       --anyway                   upgrade a node that cannot be drained, although that stops a container which serves

@@ -48,7 +48,7 @@ class InstalledNode(Host):
             "ca-file": f"{self._scratch}/nodes.pem",
         }
         words = [f"--{key}={value}" for key, value in options.items()]
-        command = self._lan.on(self.name, str(BUNDLE / "bootstrap.sh"), "--no-input", *words)
+        command = self._lan.on(self.name, str(BUNDLE / "bootstrap.sh"), "--no-input", "--private", *words)
         environment = {"PATH": os.environ["PATH"], "PEERS_TOKEN": peers_token}
         done = subprocess.run(command, env=environment, capture_output=True, text=True, check=False)
         if done.returncode != 0:

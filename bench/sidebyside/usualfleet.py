@@ -77,7 +77,7 @@ class UsualNode(Host):
         nodes = " ".join(f"{node}={self._lan.address(node)}" for node in NODES)
         options = ["--no-input", "--root", self._directory, "--domain=example.org", "--email=admin@example.org", f"--profiles={self.PROFILES}"]
         options += [f"--name={self.name}", f"--address={self.address}", f"--nodes={nodes}", f"--ca-file={self._scratch}/nodes.pem"]
-        options += [f"--authority=https://{self.address}:14000/dir"]
+        options += [f"--authority=https://{self.address}:14000/dir", "--private"]
         command = self._lan.on(self.name, f"{self.build.sources}/helm-free-deploy/bootstrap.sh", *options)
         done = subprocess.run(command, env={"PATH": os.environ["PATH"], **shared_secrets}, stdin=subprocess.DEVNULL, capture_output=True, text=True)
         if done.returncode != 0:

@@ -92,7 +92,7 @@ missing_watcher_lines() {
         echo "source: registry/services.yaml"
     fi
     if [ -n "$(public_line)" ] && ! watcher_has '^public:'; then
-        echo "# Public nodes give a private node's sites only to private clients: docs/security.md#public-and-private-nodes."
+        echo "# Whether the internet reaches this node: docs/security.md#public-and-private-nodes."
         public_line
     fi
     if keeps_record && ! watcher_has '^dns:'; then

@@ -33,7 +33,6 @@ default_of() { # KEY
         DOCKER_ADDRESS) default_docker_address ;;
         ENTRY_POINTS) echo web,websecure ;;
         ADDRESS_GUARD) echo yes ;;
-        PUBLIC) default_public ;;
         BOLABADEN_ETC) echo /etc/bolabaden ;;
         BOLABADEN_STATE) echo /var/lib/bolabaden ;;
     esac

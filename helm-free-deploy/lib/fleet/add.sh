@@ -42,16 +42,15 @@ inherit() {
     local key
     for key in "${INHERITED[@]}"; do NEW[$key]=${SETTINGS[$key]}; done
     take_primary
+    settle_new_public
 }
 
-has_public_address() { [ -n "${NEW[PUBLIC_ADDRESS]:-}" ] || any_is_public "${HOST[ipv4]:-}"; }
-
-joins_as_private() { [ -z "${HOST[NODE]:-}" ] && { [ "${NEW[PUBLIC]:-}" = no ] || { [ -z "${NEW[PUBLIC]:-}" ] && ! has_public_address; }; }; }
-
-# A private host does not inherit the DNS record, which would make it public and send clients to it.
-ask_whether_public() {
-    if joins_as_private && [ -z "${NEW[PUBLIC]:-}" ] && [ -t 0 ] && [ -t 1 ] && owner_says_public "${NEW[NODE]}"; then NEW[PUBLIC]=yes; fi
-    if joins_as_private && [ -z "${NEW[PUBLIC_ADDRESS]:-}" ]; then NEW[DNS]=none; fi
+# A private host does not inherit the DNS record, which would send clients to it.
+settle_new_public() {
+    local input=no
+    if [ -t 0 ] && [ -t 1 ]; then input=yes; fi
+    if [ -z "${NEW[PUBLIC]:-}" ]; then NEW[PUBLIC]=$(ask_whether_public "${NEW[NODE]}" $input); fi
+    if [ "${NEW[PUBLIC]}" = no ] && [ -z "${NEW[PUBLIC_ADDRESS]:-}" ]; then NEW[DNS]=none; fi
 }
 
 # Sends a new shipper to where this node's logs go. This node's Loki gets a gate at the private address for that, by way of GIVEN.
@@ -149,17 +148,17 @@ await_new_node() { # TARGET
 
 add_node() { # TARGET
     local images others=()
+    watcher_has '^public:' || die "nothing was changed: first say whether the internet reaches ${SETTINGS[NODE]}, by sudo $BUNDLE/bootstrap.sh --public or --private"
     meet_host "$1"
     settle_new_node "$1"
     if [ -z "${HOST[NODE]:-}" ]; then inherit; elif is_published; then NEW[OUTRIDER_IMAGE]=${SETTINGS[OUTRIDER_IMAGE]}; fi
-    ask_whether_public
     settle_logs
     make_new_options
     reach_members "${NEW[NODE]}"
     check_new_host "$1"
     images=$(images_to_bring "$1" "${NEW[PROFILES]}")
     say_how_to_add "$images" "start it$(if [ "${NEW[DNS]:-}" = cloudflare ]; then echo ", with its DNS record"; fi)"
-    if joins_as_private; then step "leave it private: public nodes give its sites only to private clients. The option --public, or later 'public: true' in its watcher.yaml, changes that"; fi
+    if [ "${NEW[PUBLIC]:-}" = no ]; then step "leave it private: no public node serves its sites, unless you publish them"; fi
     if [ "$DRY" = yes ]; then return; fi
 
     prepare_host "$1" "$images"
@@ -171,7 +170,7 @@ add_node() { # TARGET
     await_new_node "$1"
     check_way_to_loki "$1"
     say "${NEW[NODE]} is a node, one of $(wc -w <<<"${NEW[NODES]}")"
-    if [ "${NEW[DNS]:-}" = none ] && ! joins_as_private && ! has_dns "$WORK/nodes/${NEW[NODE]}/merged"; then say "clients reach it once ${SETTINGS[DOMAIN]} and *.${SETTINGS[DOMAIN]} have its public address in DNS"; fi
+    if [ "${NEW[DNS]:-}" = none ] && [ "${NEW[PUBLIC]:-}" = yes ] && ! has_dns "$WORK/nodes/${NEW[NODE]}/merged"; then say "clients reach it once ${SETTINGS[DOMAIN]} and *.${SETTINGS[DOMAIN]} have its public address in DNS"; fi
     pass_on_traefik_reports "${others[@]}"
     pass_on_traefik_report "${NEW[NODE]}" "$WORK/start"
 }

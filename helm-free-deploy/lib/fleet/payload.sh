@@ -16,7 +16,6 @@ describe_host() { # ADDRESS OF A NODE, FORMAT OF A BUILD, DIRECTORY OF THE SCRIP
     if [ -s "$etc/secrets/peers_token" ]; then echo "token=$(head -n 1 "$etc/secrets/peers_token" | tr -d '\n' | sha256sum)"; fi
     if [ -e "$etc/node.env" ]; then echo installed=yes; else echo installed=no; fi
     sed -En 's/^ *(NODE|NODE_ADDRESS|PROFILES|OUTRIDER_BUILD|OUTRIDER_IMAGE)="?([^"\r]*)"?.*/\1=\2/p' "$etc/node.env" 2>/dev/null || true
-    echo "ipv4=$(ipv4_addresses)"
     echo "build=$(docker inspect -f "$2" bolabaden-outrider-1 2>/dev/null)"
     echo "version=$(version_of "$3")"
 }

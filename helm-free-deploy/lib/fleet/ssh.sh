@@ -56,7 +56,7 @@ on() { # TARGET WORD...
 
 # Runs a function of these scripts on TARGET. It may call installed_etc and version_of.
 call_on() { # TARGET FUNCTION ARGUMENT...
-    on "$1" bash -c "set -euo pipefail; $(declare -f installed_etc version_of ipv4_addresses "$2"); $2 \"\$@\"" - "${@:3}"
+    on "$1" bash -c "set -euo pipefail; $(declare -f installed_etc version_of "$2"); $2 \"\$@\"" - "${@:3}"
 }
 
 # How each node was reached when it was added: NAME TARGET on a line.

@@ -101,7 +101,7 @@ public final class Bootstrapped {
         return new Bootstrapped(root);
     }
 
-    /** Runs the script there, with nothing in its environment but that. Only a later run gets an Outrider. */
+    /** Runs the script there, with nothing in its environment but that. A new node is public, and only a later run gets an Outrider. */
     public static Ended run(Path root, Map<String, String> settings, String... options) {
         List<String> words =
                 new ArrayList<>(List.of("helm-free-deploy/bootstrap.sh", "--no-input", "--root", root.toString()));
@@ -109,6 +109,9 @@ public final class Bootstrapped {
         Map<String, String> environment = new HashMap<>(settings);
         if (Files.exists(root.resolve("etc/bolabaden/node.env"))) {
             environment.putIfAbsent("OUTRIDER", InProcessOutrider.PATH);
+        }
+        if (!Files.exists(root.resolve("etc/bolabaden/watcher.yaml"))) {
+            environment.putIfAbsent("PUBLIC", "yes");
         }
         return script(words, environment);
     }

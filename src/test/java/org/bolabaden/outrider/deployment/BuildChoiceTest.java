@@ -40,7 +40,7 @@ class BuildChoiceTest {
     private Ended bootstrap(int available, String options) {
         return run(
                 available,
-                "helm-free-deploy/bootstrap.sh --dry-run --no-input --domain example.org"
+                "helm-free-deploy/bootstrap.sh --dry-run --no-input --private --domain example.org"
                         + " --email admin@example.org --name node1.example.org --address 127.0.0.1 " + options);
     }
 

@@ -25,7 +25,7 @@ import org.bolabaden.outrider.support.process.Programs;
  */
 final class InstallerHosts implements AutoCloseable {
     /** Makes the first node of a fleet. Its certificate authority is a closed port. */
-    static final String BOOTSTRAP = "/run/checkout/helm-free-deploy/bootstrap.sh --no-input --domain example.org"
+    static final String BOOTSTRAP = "/run/checkout/helm-free-deploy/bootstrap.sh --no-input --private --domain example.org"
             + " --email admin@example.org --authority https://localhost:9/directory --image example.org/outrider-edge:1";
 
     /** Has a node publish a fixed address. Its name server is a closed port. */

@@ -17,7 +17,7 @@ class LongKeptFleet {
         try (InstallerHosts hosts = new InstallerHosts(directory)) {
             Host first = hosts.up(1);
             Host second = hosts.up(2);
-            first.sh(first.bootstrapOf(ReleasedProgram.COMMIT) + "; outrider node add root@10.99.0.12");
+            first.sh(first.bootstrapOf(ReleasedProgram.COMMIT) + "; outrider node add root@10.99.0.12 --private");
 
             aNodeOfAnOlderReleaseStopsTheUpgradeOfAll(first, second);
             anotherNodeUpgradesAllThoughOneHasAnOnlyCopy(first, second);

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** A fleet grows by {@code outrider node add} over ssh, and shrinks by {@code node remove} and {@code uninstall}. */
 @Tag("long")
 class NodesComeAndGoIT {
-    private static final String ADD_SECOND = "outrider node add ssh://root@10.99.0.12:2222";
-    private static final String ADD_THIRD = "outrider node add root@10.99.0.13";
+    private static final String ADD_SECOND = "outrider node add ssh://root@10.99.0.12:2222 --private";
+    private static final String ADD_THIRD = "outrider node add root@10.99.0.13 --private";
     private static final String WHAT_IS_INSTALLED = """
             docker ps -a --format '{{.Names}}'
             docker images --format '{{.Repository}}' | grep ^outrider || true

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 @Tag("long")
 class OtherHostsTest {
-    private static final String INSTALL = "helm-free-deploy/bootstrap.sh --no-input --domain example.org"
+    private static final String INSTALL = "helm-free-deploy/bootstrap.sh --no-input --private --domain example.org"
             + " --email admin@example.org --name node1.example.org --address 127.0.0.1 --authority https://localhost/dir";
     /** The build alone, which takes a tenth of the time. */
     private static final String BUILD = """

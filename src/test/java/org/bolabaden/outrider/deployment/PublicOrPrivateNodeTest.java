@@ -11,66 +11,69 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The installer calls a host without a public address public only if its owner says so. */
+/** The installer asks on every host whether the internet reaches it, and has no default answer. */
 @Tag("slow")
 class PublicOrPrivateNodeTest {
+    private static final String QUESTION = "Does the internet reach";
     private static final String ADD = """
             HERE=helm-free-deploy
             for part in messages settings fleet/members fleet/add; do . $HERE/lib/$part.sh; done
-            declare -A HOST=([ipv4]=$ADDRESSES)
             NEW=([NODE]=new [DNS]=cloudflare)
             if [ -n "$OPTION" ]; then NEW[${OPTION%=*}]=${OPTION#*=}; fi
-            ask_whether_public
+            settle_new_public
             echo
-            echo "$(if joins_as_private; then echo private; else echo public; fi) ${NEW[DNS]}"
+            echo "${NEW[PUBLIC]} ${NEW[DNS]}"
             """;
 
-    /** Runs the words on a terminal, and types the answer there. */
-    private static final String TYPE = "script -qec \"$1\" /dev/null <<<\"$0\"";
+    /** Runs the words on a terminal, and types the answers there. A semicolon ends each. */
+    private static final String TYPE = "tr ';' '\\n' <<<\"$0\" | script -qec \"$1\" /dev/null";
 
     @TempDir
     Path root;
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            10.8.0.9             | ''                         | '' | true  | private none
-            10.8.0.9             | ''                         | y  | true  | public cloudflare
-            10.8.0.9 203.0.113.9 | ''                         | '' | false | public cloudflare
-            10.8.0.9             | PUBLIC=yes                 | '' | false | public cloudflare
-            10.8.0.9             | PUBLIC_ADDRESS=203.0.113.9 | '' | false | public cloudflare
-            10.8.0.9 203.0.113.9 | PUBLIC=no                  | y  | false | private none
+            ''                         | n        | 1 | no none
+            ''                         | ;maybe;y | 3 | yes cloudflare
+            PUBLIC_ADDRESS=203.0.113.9 | No       | 1 | no cloudflare
+            PUBLIC=yes                 | n        | 0 | yes cloudflare
+            PUBLIC=no                  | y        | 0 | no none
             """)
-    void anAddedHostInheritsThePublicRecordsOnlyIfItIsPublic(
-            String addresses, String option, String answer, boolean asks, String outcome) {
+    void anAddedHostIsAskedUntilItsOwnerAnswers(String option, String answers, int questions, String outcome) {
         String said = Bootstrapped.script(
-                        List.of("bash", "-c", TYPE, answer, "bash -euo pipefail -c \"$ADD\""),
-                        Map.of("ADD", ADD, "ADDRESSES", addresses, "OPTION", option))
+                        List.of("bash", "-c", TYPE, answers, "bash -euo pipefail -c \"$ADD\""),
+                        Map.of("ADD", ADD, "OPTION", option))
                 .said();
 
         assertThat(said.lines()).last().isEqualTo(outcome);
-        assertThat(said.contains("new has no public address")).as(said).isEqualTo(asks);
+        assertThat(said.split(QUESTION, -1)).as(said).hasSize(questions + 1);
     }
 
     @Test
     void theFirstHostIsAskedAndItsAnswerGoesIntoWatcherYaml() {
-        String bootstrap = "helm-free-deploy/bootstrap.sh --root " + root
-                + " --domain example.org --email admin@example.org --name node1 --address 10.8.0.1";
-
-        assertThat(Bootstrapped.script(List.of("bash", "-c", TYPE, "y", bootstrap), Map.of())
+        assertThat(Bootstrapped.script(List.of("bash", "-c", TYPE, "n", bootstrap()), Map.of())
                         .said())
-                .contains("node1 has no public address");
+                .contains(QUESTION + " node1");
         assertThat(Bootstrapped.at(root).etc().resolve("watcher.yaml"))
                 .content()
-                .contains("\npublic: true\n");
+                .containsOnlyOnce("\npublic: false\n");
     }
 
     @Test
-    void aHostThatCannotBeAskedStaysPrivateUntilItsOwnerGivesTheOption() {
-        Path watcher = Bootstrapped.first(root, Map.of()).etc().resolve("watcher.yaml");
-        assertThat(watcher).content().doesNotContain("\npublic:");
+    void withoutATerminalBothNeedTheOptionWhateverTheAddressIs() {
+        for (String script : List.of(ADD, bootstrap() + " --public-address 203.0.113.9")) {
+            Bootstrapped.Ended ended = Bootstrapped.script(
+                    List.of("bash", "-euo", "pipefail", "-c", script),
+                    Map.of("OPTION", "PUBLIC_ADDRESS=203.0.113.9", "CF_DNS_API_TOKEN", "secret"));
 
-        Bootstrapped.run(root, Map.of(), "--public");
+            ended.assertExit(2);
+            assertThat(ended.said()).contains(QUESTION, "--public", "--private").hasLineCount(1);
+        }
+        assertThat(root).isEmptyDirectory();
+    }
 
-        assertThat(watcher).content().containsOnlyOnce("\npublic: true\n");
+    private String bootstrap() {
+        return "helm-free-deploy/bootstrap.sh --root " + root
+                + " --domain example.org --email admin@example.org --name node1 --address 10.8.0.1";
     }
 }

@@ -26,7 +26,7 @@ class RestoredWithRedisIT {
             Host second = hosts.up(2).withUutils("trixie");
             Host spare = hosts.up(3).withUutils("sid");
             first.sh(BOOTSTRAP
-                    + "; outrider node add root@10.99.0.12; ssh 10.99.0.12 outrider backup - >/run/node2.tar.gz");
+                    + "; outrider node add root@10.99.0.12 --private; ssh 10.99.0.12 outrider backup - >/run/node2.tar.gz");
             first.sh(REDIS_ON);
             second.sh(REDIS_ON);
             eventually(() ->

@@ -125,7 +125,6 @@ final class PlanSettingsCommand extends SettingsRolloutHelperCommand {
                 facts.getProperty("NODE_ADDRESS", ""),
                 given.orElse(stored.isEmpty() && !looksUp ? ofInterface : stored),
                 facts.getProperty("DOCKER_ADDRESS", "").replace("none", ""),
-                !ofInterface.isEmpty(),
                 ByteText.unicode(new CopiedFiles(node).read("present/" + SharedFiles.WATCHER)));
     }
 

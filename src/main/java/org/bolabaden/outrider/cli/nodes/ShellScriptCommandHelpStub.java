@@ -44,10 +44,10 @@ public abstract class ShellScriptCommandHelpStub extends BaseCommand {
         @Option(names = "--downgrade", description = "Allow a downgrade")
         boolean downgrade;
 
-        @Option(names = "--public", description = "Its sites are meant for the internet")
+        @Option(names = "--public", description = "The internet reaches it, directly or indirectly")
         boolean isPublic;
 
-        @Option(names = "--private", description = "Public nodes give its sites only to private clients")
+        @Option(names = "--private", description = "The internet does not reach it")
         boolean isPrivate;
 
         @Option(names = "--profiles", description = "The host's Compose profiles, such as edge or redis")

@@ -168,7 +168,7 @@ class ConfiguredOnce {
     @Test
     @Order(2)
     void aThirdHostGetsAllAndAClientGetsTheSameFromEachNode() {
-        type(node(1), "node add root@10.8.0.3 --public-address " + publicAddress(node(3)), 0);
+        type(node(1), "node add root@10.8.0.3 --public --public-address " + publicAddress(node(3)), 0);
         start(
                 node(3),
                 "name: wiki\n" + ManualSection.START_A_CONTAINER.file()

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 class OneCommandAHost {
     private static final String WIKI = "wiki.example.org";
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
-    private static final String ADD_FOURTH = "sudo outrider node add root@10.8.0.4";
+    private static final String ADD_FOURTH = "sudo outrider node add root@10.8.0.4 --public";
 
     private static DockerHosts hosts;
     private static Checkout checkout;

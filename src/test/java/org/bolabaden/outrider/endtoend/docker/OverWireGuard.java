@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** Two hosts with public addresses alone, which docs/hosts.md#a-private-network joins by WireGuard. */
 @Order(0)
 class OverWireGuard {
-    private static final String ADD = "sudo outrider node add root@203.0.113.2 2>&1";
+    private static final String ADD = "sudo outrider node add root@203.0.113.2 --public 2>&1";
 
     @Test
     void aTunnelThatLosesLargePacketsIsRefusedAndTheManualsRemedyCarriesLargePackets() throws IOException {

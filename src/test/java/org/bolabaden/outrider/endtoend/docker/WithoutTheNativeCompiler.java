@@ -88,7 +88,7 @@ class WithoutTheNativeCompiler {
             assertThat(reader.type(
                             first,
                             "PATH=/run/old-buildx:$PATH sudo helm-free-deploy/bootstrap.sh --domain example.org"
-                                    + " --email admin@example.org --build auto --profiles 'edge observability' 2>&1"))
+                                    + " --email admin@example.org --public --build auto --profiles 'edge observability' 2>&1"))
                     .containsSubsequence(
                             "taking the native build",
                             "x86-64-v2",
@@ -100,7 +100,7 @@ class WithoutTheNativeCompiler {
             awaitWords(() -> hosts.get(first, "wiki.example.org"), "200 served by");
 
             DockerHost second = hosts.up(2);
-            assertThat(reader.type(first, "sudo outrider node add root@10.8.0.2 2>&1"))
+            assertThat(reader.type(first, "sudo outrider node add root@10.8.0.2 --public 2>&1"))
                     .contains("with the profiles edge logs", "grafana/alloy", "is a node, one of 2")
                     .doesNotContain("do not reach Loki");
 

@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.deployment.Bootstrapped;
 
 /**
- * The responses that a fleet's owner gives to {@code bootstrap.sh}. Whatever is not set here is the installer's
- * default.
+ * The responses that a fleet's owner gives to {@code bootstrap.sh}. The internet reaches each host. Whatever is not
+ * set here is the installer's default.
  */
 public final class Installer {
     /** An address in the fleet's own network, so that no test can ask a public CA. */
@@ -64,7 +64,8 @@ public final class Installer {
                 "--name=" + names.apply(host),
                 "--address=" + addresses.apply(host),
                 "--nodes=" + nodes,
-                "--authority=" + CA));
+                "--authority=" + CA,
+                "--public"));
         words.addAll(options);
         Bootstrapped.trusting(trusted, host.directory(), secrets, words);
         return new InstalledNode(host, ComposeServices.of(names.apply(host), addresses.apply(host)), trusted);

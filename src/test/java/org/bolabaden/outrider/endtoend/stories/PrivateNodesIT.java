@@ -51,6 +51,7 @@ class PrivateNodesIT {
         stranger = fleet.client(Source.STRANGER);
         office = fleet.client(Source.LAN);
         fleet.network().ip("alder", "addr del " + alder.publicAddress() + "/24 dev eth0");
+        alder.outrider().set("public", "false");
         fleet.services("""
                 http:
                   "*.apps.example.org": {}

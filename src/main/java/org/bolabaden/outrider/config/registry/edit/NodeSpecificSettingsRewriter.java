@@ -48,14 +48,13 @@ public record NodeSpecificSettingsRewriter(Host from, Host to) {
             String address,
             String publicAddress,
             String dockerAddress,
-            boolean hasPublicInterface,
             String watcher) {
         private Optional<String> value(List<String> keys) {
             return new YamlTextEditor(watcher).value(keys);
         }
 
         private boolean isPublic() {
-            return value(List.of("public")).map("true"::equals).orElse(hasPublicInterface);
+            return value(List.of("public")).filter("true"::equals).isPresent();
         }
 
         private String outerAddress() {
@@ -95,7 +94,7 @@ public record NodeSpecificSettingsRewriter(Host from, Host to) {
 
     /**
      * Empty if the other node's public address is unknown. That node then gets no {@code dns}, since it must not
-     * publish this one's. Nor does a private node get a way to look its address up, which would make it public.
+     * publish this one's. Nor does a private node get a way to look its address up, which would send clients to it.
      */
     private Optional<String> recordAddress(String written) {
         return to.value(DNS_ADDRESS)

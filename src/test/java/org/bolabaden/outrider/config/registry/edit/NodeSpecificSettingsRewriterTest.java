@@ -11,8 +11,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class NodeSpecificSettingsRewriterTest {
     private static NodeSpecificSettingsRewriter to(String publicAddress, String watcher) {
         return new NodeSpecificSettingsRewriter(
-                new Host("one.example.org", "10.8.0.1", "198.51.100.11", "172.17.0.1", true, ""),
-                new Host("two.example.org", "10.8.0.2", publicAddress, "172.18.0.1", false, watcher));
+                new Host("one.example.org", "10.8.0.1", "198.51.100.11", "172.17.0.1", ""),
+                new Host("two.example.org", "10.8.0.2", publicAddress, "172.18.0.1", watcher));
     }
 
     @Test
@@ -62,11 +62,11 @@ class NodeSpecificSettingsRewriterTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"true, '', true", "false, 'public: true', true", "false, '', false", "true, 'public: false', false"})
-    void onlyAPublicNodeGetsAWayToLookItsAddressUp(boolean hasPublicInterface, String watcher, boolean gets) {
+    @CsvSource({"'public: true', true", "'', false", "'public: false', false"})
+    void onlyAPublicNodeGetsAWayToLookItsAddressUp(String watcher, boolean gets) {
         NodeSpecificSettingsRewriter rewriter = new NodeSpecificSettingsRewriter(
-                new Host("one", "10.8.0.1", "", "", true, ""),
-                new Host("two", "10.8.0.2", "", "", hasPublicInterface, watcher));
+                new Host("one", "10.8.0.1", "", "", ""),
+                new Host("two", "10.8.0.2", "", "", watcher));
 
         assertThat(rewriter.of("watcher.yaml", "dns: {address: {echo: ['https://ip.example.org']}}\n")
                         .contains("echo"))

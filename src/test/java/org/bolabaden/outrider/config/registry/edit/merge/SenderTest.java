@@ -23,8 +23,8 @@ class SenderTest {
     private static Translation toSecondNode(String watcher, String givenAddress) {
         return new Translation(
                 new NodeSpecificSettingsRewriter(
-                        new NodeSpecificSettingsRewriter.Host("one", "10.8.0.1", "", "", false, "node: one\n"),
-                        new NodeSpecificSettingsRewriter.Host("two", "10.8.0.2", givenAddress, "", false, watcher)),
+                        new NodeSpecificSettingsRewriter.Host("one", "10.8.0.1", "", "", "node: one\n"),
+                        new NodeSpecificSettingsRewriter.Host("two", "10.8.0.2", givenAddress, "", watcher)),
                 List.of("10.8.0.1", "10.8.0.2"),
                 !givenAddress.isEmpty());
     }
