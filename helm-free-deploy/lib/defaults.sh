@@ -43,7 +43,7 @@ refuse_affected() {
     while IFS=$'\t' read -r change fix; do
         printf '  - %s\n    %s\n' "$change" "$fix" >&2
     done < <(awk 'NF && !seen[$0]++' <<<"$AFFECTED")
-    die "nothing was changed: add one line for each service above, and run this again"
+    die "nothing was changed: add one line for each entry above, and run this again"
 }
 
 replaces_outrider() {

@@ -16,14 +16,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PublicOrPrivateNodeTest {
     private static final String QUESTION = "Does the internet reach";
     private static final String ADD = """
-            HERE=helm-free-deploy
-            for part in messages settings fleet/members fleet/add; do . $HERE/lib/$part.sh; done
-            NEW=([NODE]=new [DNS]=cloudflare)
-            if [ -n "$OPTION" ]; then NEW[${OPTION%=*}]=${OPTION#*=}; fi
-            settle_new_public
-            echo
-            echo "${NEW[PUBLIC]} ${NEW[DNS]}"
-            """;
+        HERE=helm-free-deploy
+        for part in messages settings fleet/members fleet/add; do . $HERE/lib/$part.sh; done
+        NEW=([NODE]=new [DNS]=cloudflare)
+        if [ -n "$OPTION" ]; then NEW[${OPTION%=*}]=${OPTION#*=}; fi
+        settle_new_public
+        echo
+        echo "${NEW[PUBLIC]} ${NEW[DNS]}"
+        """;
 
     /** Runs the words on a terminal, and types the answers there. A semicolon ends each. */
     private static final String TYPE = "tr ';' '\\n' <<<\"$0\" | script -qec \"$1\" /dev/null";
@@ -33,12 +33,12 @@ class PublicOrPrivateNodeTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            ''                         | n        | 1 | no none
-            ''                         | ;maybe;y | 3 | yes cloudflare
-            PUBLIC_ADDRESS=203.0.113.9 | No       | 1 | no cloudflare
-            PUBLIC=yes                 | n        | 0 | yes cloudflare
-            PUBLIC=no                  | y        | 0 | no none
-            """)
+        ''                         | n        | 1 | no none
+        ''                         | ;maybe;y | 3 | yes cloudflare
+        PUBLIC_ADDRESS=203.0.113.9 | No       | 1 | no cloudflare
+        PUBLIC=yes                 | n        | 0 | yes cloudflare
+        PUBLIC=no                  | y        | 0 | no none
+        """)
     void anAddedHostIsAskedUntilItsOwnerAnswers(String option, String answers, int questions, String outcome) {
         String said = Bootstrapped.script(
                         List.of("bash", "-c", TYPE, answers, "bash -euo pipefail -c \"$ADD\""),

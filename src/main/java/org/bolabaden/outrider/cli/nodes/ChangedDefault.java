@@ -15,7 +15,9 @@ import org.bolabaden.outrider.support.observe.LowerCaseEnum;
  */
 public enum ChangedDefault implements LowerCaseEnum {
     /** Copies share their clients only where the owner has said so. */
-    DECLARED_POOLS;
+    DECLARED_POOLS,
+    /** A node is public only where the owner has said so. */
+    DECLARED_PUBLIC;
 
     // The scripts of the last release would stop a downgrade for each of its defaults that a node does not name.
     private static final List<String> OF_THE_LAST_RELEASE = List.of(
@@ -42,7 +44,11 @@ public enum ChangedDefault implements LowerCaseEnum {
     /** Returns a line for each finding in this node's state, for an owner who upgrades without the installer. */
     public static List<String> warnings(NodeSettings settings, Registry registry) {
         try {
-            return findings(NodeBeforeUpgrade.read(settings, registry, UnaryOperator.identity()), Set.of()).stream()
+            // lint has a warning of its own for a node that has not said whether it is public.
+            return findings(
+                            NodeBeforeUpgrade.read(settings, registry, UnaryOperator.identity()),
+                            Set.of(DECLARED_PUBLIC.word()))
+                    .stream()
                     .map(finding -> finding.change() + " " + finding.fix())
                     .toList();
         } catch (IOException unreadable) {
@@ -65,6 +71,7 @@ public enum ChangedDefault implements LowerCaseEnum {
     private Stream<Finding> findings(NodeBeforeUpgrade node) {
         return switch (this) {
             case DECLARED_POOLS -> UndeclaredPools.of(node);
+            case DECLARED_PUBLIC -> UndeclaredNode.of(node);
         };
     }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import org.bolabaden.outrider.config.registry.PeerList;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
@@ -16,6 +17,7 @@ import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.docker.DockerApi;
 import org.bolabaden.outrider.fleet.docker.DockerFilter;
 import org.bolabaden.outrider.fleet.docker.RefusedContainers;
+import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 import org.bolabaden.outrider.fleet.routing.saved.RoutingStateStore;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.health.sentinel.decision.PrimaryStateFile;
@@ -26,12 +28,14 @@ import org.bolabaden.outrider.support.observe.Event;
 /**
  * What a node runs, according to the files of its sidecar, which may be of the last release.
  *
+ * @param owesPublic whether it has peers, and its watcher.yaml lacks {@code public}
  * @param formerPools the ids of the claims that 0.8.0 stores as {@code pool}, although no label says so
  * @param containers the running ones; none if the node does not ask Docker
  * @param refused those that the installer's filter keeps from Traefik
  */
 record NodeBeforeUpgrade(
         NodeName name,
+        boolean owesPublic,
         Registry registry,
         SavedRouting saved,
         Set<String> formerPools,
@@ -58,6 +62,9 @@ record NodeBeforeUpgrade(
                 .map(docker);
         return new NodeBeforeUpgrade(
                 registry.nameOf(settings.node()),
+                settings.declaredPublic().isEmpty()
+                        && settings.isOfAFleet()
+                        && !PeerList.of(settings, registry).isEmpty(),
                 registry,
                 saved,
                 OWNERS.read(state.resolve("owners.json"), owners -> Set.copyOf(owners.formerPools()))
@@ -65,6 +72,10 @@ record NodeBeforeUpgrade(
                 PrimaryStateFile.read(PrimaryStateFile.in(state)),
                 socket.isPresent() ? new DockerApi(socket.get()).containers() : List.of(),
                 DockerFilter.of(settings).map(DockerFilter::saved).orElse(RefusedContainers.NONE));
+    }
+
+    FleetRouteClaims claims() {
+        return FleetRouteClaims.of(saved.routesFor(name), saved.containers().services());
     }
 
     private static SavedRouting saved(Path state) throws IOException {

@@ -31,8 +31,7 @@ record UnlabelledCopies(NodeBeforeUpgrade node, FleetRouteClaims claims, List<Ro
 
     static Stream<Finding> of(NodeBeforeUpgrade node) {
         SavedRouting saved = node.saved();
-        FleetRouteClaims claims = FleetRouteClaims.of(
-                saved.routesFor(node.name()), saved.containers().services());
+        FleetRouteClaims claims = node.claims();
         var rules = new HostNameOwnershipRules(node.registry(), new AbsentNodes(Map.of(), Map.of()));
         List<RouteClaim> running = claims.all().stream()
                 .filter(claim ->

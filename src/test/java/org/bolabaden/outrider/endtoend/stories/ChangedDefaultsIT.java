@@ -50,7 +50,24 @@ class ChangedDefaultsIT {
             alder.docker().run("wiki", site("wiki"), POOL);
             alder.docker().remove("green");
             awaitListed("issues.example.org", "cache");
+
+            aNodeThatHasNotSaidWhetherItIsPublicIsListedWithItsSites();
         }
+    }
+
+    private void aNodeThatHasNotSaidWhetherItIsPublicIsListedWithItsSites() {
+        alder.docker().run("given", site("given"), "outrider.public=true");
+        alder.outrider().unset("public");
+        Reports.eventually(() -> assertThat(alder.installed().path(InstalledNode.STATE + "/outrider/owners.json"))
+                .content()
+                .contains("given.example.org"));
+
+        Reports.eventually(() -> assertThat(affected("declared_pools"))
+                .contains("alder has not said", "lone.example.org", "'public: true'")
+                .doesNotContain("given.example.org"));
+
+        alder.outrider().set("public", "false");
+        assertThat(affected("declared_pools")).isEmpty();
     }
 
     private static void runCopies(FleetNode node) {

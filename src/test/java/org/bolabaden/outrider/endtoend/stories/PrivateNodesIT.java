@@ -53,11 +53,11 @@ class PrivateNodesIT {
         fleet.network().ip("alder", "addr del " + alder.publicAddress() + "/24 dev eth0");
         alder.outrider().set("public", "false");
         fleet.services("""
-                http:
-                  "*.apps.example.org": {}
-                  listed.example.org: {backends: ['alder:9000']}
-                  given.example.org: {backends: ['alder:9000'], public: true}
-                """);
+            http:
+              "*.apps.example.org": {}
+              listed.example.org: {backends: ['alder:9000']}
+              given.example.org: {backends: ['alder:9000'], public: true}
+            """);
         fleet.certify("*.example.org", "*.apps.example.org");
         runSites();
         fleet.start();

@@ -43,12 +43,7 @@ public record NodeSpecificSettingsRewriter(Host from, Host to) {
      * @param dockerAddress empty text if it is not known
      * @param watcher the text of its watcher.yaml
      */
-    public record Host(
-            String name,
-            String address,
-            String publicAddress,
-            String dockerAddress,
-            String watcher) {
+    public record Host(String name, String address, String publicAddress, String dockerAddress, String watcher) {
         private Optional<String> value(List<String> keys) {
             return new YamlTextEditor(watcher).value(keys);
         }

@@ -18,42 +18,42 @@ class NodeSpecificSettingsRewriterTest {
     @Test
     void theOtherNodeKeepsWhatIsItsOwn() {
         NodeSpecificSettingsRewriter translation = to("", """
-                node: two
-                api: {listen: "10.8.0.2:9180", tls: {certificate_file: two.pem}}
-                haproxy:
-                  tcp_bind:
-                    - "[fd00::2]"
-                """);
+            node: two
+            api: {listen: "10.8.0.2:9180", tls: {certificate_file: two.pem}}
+            haproxy:
+              tcp_bind:
+                - "[fd00::2]"
+            """);
 
         assertThat(translation.of("watcher.yaml", """
-                node: one
-                api:
-                  listen: 10.8.0.1:9180  # private
-                  agent_check: 10.8.0.1:9181
-                haproxy: {}
-                certificates:
-                  import_dir: import
-                otlp: {endpoint: "http://10.8.0.1:4318"}
-                """)).isEqualTo("""
-                node: two
-                api:
-                  listen: "10.8.0.2:9180"  # private
-                  agent_check: 10.8.0.2:9181
-                  tls: {certificate_file: two.pem}
-                haproxy: {tcp_bind: ["[fd00::2]"]}
-                certificates: {}
-                otlp: {endpoint: "http://10.8.0.1:4318"}
-                """);
+            node: one
+            api:
+              listen: 10.8.0.1:9180  # private
+              agent_check: 10.8.0.1:9181
+            haproxy: {}
+            certificates:
+              import_dir: import
+            otlp: {endpoint: "http://10.8.0.1:4318"}
+            """)).isEqualTo("""
+                    node: two
+                    api:
+                      listen: "10.8.0.2:9180"  # private
+                      agent_check: 10.8.0.2:9181
+                      tls: {certificate_file: two.pem}
+                    haproxy: {tcp_bind: ["[fd00::2]"]}
+                    certificates: {}
+                    otlp: {endpoint: "http://10.8.0.1:4318"}
+                    """);
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            198.51.100.11         | 192.0.2.2 | dns: {address: 192.0.2.9} | dns: {address: 192.0.2.9}
-            {static: [192.0.2.1]} | 192.0.2.2 | ''                        | dns: {address: "192.0.2.2"}
-            10.8.0.1              | ''        | ''                        | dns: {address: "10.8.0.2"}
-            {interface: eth0}     | ''        | ''                        | ''
-            198.51.100.11         | ''        | ''                        | ''
-            """)
+        198.51.100.11         | 192.0.2.2 | dns: {address: 192.0.2.9} | dns: {address: 192.0.2.9}
+        {static: [192.0.2.1]} | 192.0.2.2 | ''                        | dns: {address: "192.0.2.2"}
+        10.8.0.1              | ''        | ''                        | dns: {address: "10.8.0.2"}
+        {interface: eth0}     | ''        | ''                        | ''
+        198.51.100.11         | ''        | ''                        | ''
+        """)
     void noNodePublishesTheAddressOfAnother(String written, String publicAddress, String present, String result) {
         assertThat(to(publicAddress, present)
                         .of("watcher.yaml", "dns: {address: " + written + "}\n")
@@ -65,8 +65,7 @@ class NodeSpecificSettingsRewriterTest {
     @CsvSource({"'public: true', true", "'', false", "'public: false', false"})
     void onlyAPublicNodeGetsAWayToLookItsAddressUp(String watcher, boolean gets) {
         NodeSpecificSettingsRewriter rewriter = new NodeSpecificSettingsRewriter(
-                new Host("one", "10.8.0.1", "", "", ""),
-                new Host("two", "10.8.0.2", "", "", watcher));
+                new Host("one", "10.8.0.1", "", "", ""), new Host("two", "10.8.0.2", "", "", watcher));
 
         assertThat(rewriter.of("watcher.yaml", "dns: {address: {echo: ['https://ip.example.org']}}\n")
                         .contains("echo"))
