@@ -18,6 +18,7 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
  */
 public final class HolderAdmission {
     private final HolderStep step;
+    private final HolderOutcome outcome;
     private final Map<String, List<HolderRecord>> byHost;
 
     /**
@@ -28,8 +29,10 @@ public final class HolderAdmission {
      */
     public record Request(ClaimedHost host, String router, String rule, String project, CopyPolicy copyPolicy) {}
 
-    public HolderAdmission(HolderStep step) {
+    /** The outcome is that of the step, with the pauses between two turns. */
+    public HolderAdmission(HolderStep step, HolderOutcome outcome) {
         this.step = step;
+        this.outcome = outcome;
         this.byHost = step.holders()
                 .filter(holder -> !holder.place().isByOwnLabel())
                 .collect(Collectors.groupingBy(holder -> holder.place().host()));
@@ -77,7 +80,18 @@ public final class HolderAdmission {
     }
 
     private boolean withholds(HolderRecord holder, HolderCandidate own) {
-        return step.refuses(holder, own) || step.mayBeReplaced(holder);
+        return step.refuses(holder, own) || step.mayBeReplaced(holder) || standsByWithClientCertificates(holder, own);
+    }
+
+    /** No router of Outrider's can outrank an HTTP router that asks for client certificates. */
+    private boolean standsByWithClientCertificates(HolderRecord holder, HolderCandidate own) {
+        return holder.place().kind() == ClaimedPlace.Kind.PASSED
+                && own.claim().source() != RouteClaim.Source.TCP_ROUTER
+                && outcome.at(holder.place())
+                        .filter(decision -> decision.copyPolicy().standsIn())
+                        .flatMap(HolderOutcome.Decision::turn)
+                        .filter(turn -> !turn.isAt(own.node()))
+                        .isPresent();
     }
 
     /** Whether a router's connections are passed through depends on TLS options, which its labels may not name. */

@@ -73,7 +73,7 @@ public record HolderReporter(HolderStep step) {
                 CauseKind.STAND_IN,
                 name,
                 Condition.WELL,
-                name + " has failed over to a standby copy",
+                name + " can fail over to a standby copy",
                 "",
                 "with one-at-a-time, the copy on " + nodes.get(1) + " takes the writes while that on "
                         + nodes.getFirst() + " is down or drained, and Outrider copies no data between them",

@@ -248,7 +248,8 @@ final class DockerFilterUpdater implements AutoCloseable {
     }
 
     private Optional<HolderAdmission> holders(RoutingDecision decision) {
-        return decision.previous().holders.step().map(boot::appliedTo).map(HolderAdmission::new);
+        HolderState state = decision.previous().holders;
+        return state.step().map(step -> new HolderAdmission(boot.appliedTo(step), state.holders()));
     }
 
     private static Optional<TraefikConfig> traefik(RoutingDecision decision) {

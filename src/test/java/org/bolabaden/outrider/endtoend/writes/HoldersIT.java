@@ -203,16 +203,19 @@ class HoldersIT {
     @ResourceLock(NODES)
     void aDrainPassesTheTurnWithItsSessionsAndNoSwitchHasTwoWriters() throws IOException {
         Project ledger = sites.project("one-at-a-time", EACH_KIND);
+        Project cards = sites.project("one-at-a-time", Door.MTLS);
         Copy first = sites.up(ledger, birch);
         Copy vault = sites.up(sites.project("single", Door.ROUTER, Door.TCP_ROUTER), birch);
-        sites.awaitServedBy(List.of(first, vault));
+        Copy firstWithCards = sites.up(cards, birch);
+        sites.awaitServedBy(List.of(first, firstWithCards, vault));
+        sites.awaitHeard();
         Copy standby = sites.up(ledger, alder);
+        Copy standbyWithCards = sites.up(cards, alder);
         Operator operator = new Operator(fleet, birch);
 
         awaitRelays(first);
         sites.awaitServedBy(first);
-        // A standby's own Traefik serves it for a moment at its start, as the limits say.
-        sites.countAnew(ledger);
+
         try (OpenSessions withLedger = sessions(ledger);
                 OpenSessions withVault = sessions(vault.project())) {
             Pki.Programs.Ended refused = birch.outrider().run("drain", "birch");
@@ -222,14 +225,16 @@ class HoldersIT {
 
             Reports.eventually(() -> assertThat(withLedger.open()).isEmpty());
             assertThat(withVault.open()).hasSize(6);
-            sites.awaitServedBy(List.of(standby, vault));
+            sites.awaitServedBy(List.of(standby, standbyWithCards, vault));
         } finally {
             operator.types("undrain", "birch");
         }
         standby.crash();
 
-        sites.awaitServedBy(first);
+        sites.awaitServedBy(List.of(first, firstWithCards));
+
         sites.assertWritesWentTo(first, standby, first);
+        sites.assertWritesWentTo(firstWithCards, standbyWithCards, firstWithCards);
         assertThat(alder.outrider().log()).contains("turn_passed");
     }
 

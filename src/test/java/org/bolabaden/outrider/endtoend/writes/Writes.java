@@ -16,10 +16,6 @@ final class Writes {
         }
     }
 
-    synchronized void keepTheLastTurn() {
-        turns.subList(0, turns.size() - 1).clear();
-    }
-
     synchronized List<String> turns() {
         return List.copyOf(turns);
     }

@@ -152,11 +152,6 @@ final class WrittenFleet implements AutoCloseable {
         });
     }
 
-    /** Drops the project's writes so far, but for those of the copy that takes them now. */
-    void countAnew(Project project) {
-        writes.get(project).keepTheLastTurn();
-    }
-
     /** Asserts that these copies took their project's writes one after the other, and that no other took any. */
     void assertWritesWentTo(Copy... inTurn) {
         Writes taken = writes.get(inTurn[0].project());

@@ -50,8 +50,12 @@ class HolderAdmissionTest {
         return view(new PeerHolderReports(Map.of(BIRCH, Optional.of(report(holders))), Set.of(BIRCH), Set.of()));
     }
 
+    private static HolderAdmission admission(HolderStep step) {
+        return new HolderAdmission(step, step.holderOutcome());
+    }
+
     private static boolean admits(HolderStep step, String site) {
-        return !new HolderAdmission(step)
+        return !admission(step)
                 .wouldRefuse(new HolderAdmission.Request(
                         new ClaimedHost(site + ".example.org"),
                         site + "@docker",
@@ -64,9 +68,9 @@ class HolderAdmissionTest {
     void theHolderWaitsForThePeersAnswerAndForNothingElse() {
         HolderStep answered = waiting.afterFirstAnswers(birchKnows(SHOP));
 
-        assertThat(new HolderAdmission(waiting).awaitsFirstAnswers()).isTrue();
+        assertThat(admission(waiting).awaitsFirstAnswers()).isTrue();
         assertThat(admits(waiting, "shop")).isFalse();
-        assertThat(new HolderAdmission(answered).awaitsFirstAnswers()).isFalse();
+        assertThat(admission(answered).awaitsFirstAnswers()).isFalse();
         assertThat(admits(answered, "shop")).isTrue();
     }
 

@@ -94,7 +94,8 @@ class ProjectsBehindTraefikTest {
                         listed,
                         new ContainerAdmission.Known(
                                 new HolderAdmission(
-                                        decision.previous().holders.step().orElseThrow()),
+                                        decision.previous().holders.step().orElseThrow(),
+                                        decision.previous().holders.holders()),
                                 traefik,
                                 result.containers(),
                                 result.input().configured().registry()));
@@ -253,17 +254,19 @@ class ProjectsBehindTraefikTest {
     @Test
     void aHolderThatWasStoredWithItsDataKeepsItsNameFromAnOlderProject(@TempDir Path state) throws IOException {
         Files.writeString(state.resolve("labels.json"), """
-                {"copies": {"router shop@docker": "own-data", "service shop@docker": "own-data"}}""");
+            {"copies": {"router shop@docker": "own-data", "service shop@docker": "own-data"}}\
+            """);
         Files.writeString(state.resolve("holders.json"), """
-                {"knowledge": "informed", "holders": {"places": [{
-                  "place": {"kind": "route", "host": "shop.example.org", "detail": "%1$s"}, "term": 1, "revision": 1,
-                  "holder": {"node": "node1", "name": "shop@docker", "project": "shop"},
-                  "copies": "own-data", "standing": "holds", "waiting": [], "service": "", "container": "shop",
-                  "data": [{"kind": "volume", "source": "shop_data", "path": "/data", "made_empty": "2027-01-02T10:57:39Z"}],
-                  "turn": "node1", "turns": 0}],
-                  "ranks": [], "addresses": {"node1": "10.8.0.1", "node2": "10.8.0.2"}, "states": [],
-                  "notes": [{"kind": "empty", "place": {"kind": "route", "host": "shop.example.org", "detail": "%1$s"},
-                    "copy": {"node": "node2", "name": "shop@docker", "project": "shop"}}]}}""".formatted(
+            {"knowledge": "informed", "holders": {"places": [{
+              "place": {"kind": "route", "host": "shop.example.org", "detail": "%1$s"}, "term": 1, "revision": 1,
+              "holder": {"node": "node1", "name": "shop@docker", "project": "shop"},
+              "copies": "own-data", "standing": "holds", "waiting": [], "service": "", "container": "shop",
+              "data": [{"kind": "volume", "source": "shop_data", "path": "/data", "made_empty": "2027-01-02T10:57:39Z"}],
+              "turn": "node1", "turns": 0}],
+              "ranks": [], "addresses": {"node1": "10.8.0.1", "node2": "10.8.0.2"}, "states": [],
+              "notes": [{"kind": "empty", "place": {"kind": "route", "host": "shop.example.org", "detail": "%1$s"},
+                "copy": {"node": "node2", "name": "shop@docker", "project": "shop"}}]}}\
+            """.formatted(
                         ClaimedPlace.route("shop.example.org", RULE).detail()));
         List<Event> events = new ArrayList<>();
         node.restarted(new RoutingStateStore(state, events::add).last(), now).hears(LocalRoutingReport.NONE);

@@ -65,15 +65,21 @@ record PassthroughRouterBuilder(
         return decision.entryPoint()
                 .flatMap(entryPoint -> foreign()
                         .map(PassthroughOwner::route)
-                        .map(route -> router(entryPoint, route, entryPoint.standingIn(host, rank(route))))
+                        .map(route -> router(entryPoint, route, priority(entryPoint, route)))
                         .or(() -> decision.own()
                                 .filter(PassthroughRoute::isShared)
                                 .map(route -> router(
                                         entryPoint,
                                         route,
                                         decision.isKeptOut()
-                                                ? entryPoint.standingIn(host, rank(route))
+                                                ? priority(entryPoint, route)
                                                 : entryPoint.belowOwn(host)))));
+    }
+
+    /** A {@code one-at-a-time} copy must not serve when it starts, so it is expected with the priority of the others. */
+    private int priority(PassthroughEntryPoint entryPoint, PassthroughRoute route) {
+        int usual = entryPoint.standingIn(decision.name().host(), rank(route));
+        return decision.copyPolicy().standsIn() ? Math.max(usual, route.priority() + 1) : usual;
     }
 
     private PassthroughRouters.Tcp router(PassthroughEntryPoint entryPoint, PassthroughRoute route, int priority) {

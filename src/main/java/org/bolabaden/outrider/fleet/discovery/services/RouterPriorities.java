@@ -193,14 +193,19 @@ record RouterPriorities(
 
     /**
      * Returns the priority of the local container's router for the route. It is empty if there is none, or if the
-     * container is no copy of the owners' containers, so that its clients must not go there.
+     * container is no copy of the owners' containers, so that its clients must not go there. A {@code one-at-a-time} copy
+     * must not serve when it starts, so it is expected with the priority of the others.
      */
     private Optional<Integer> served(FleetWideRoute route) {
         return own(route)
                 .filter(label -> !route.apart().containsKey(self)
                         && (route.owners().containsKey(self) || label.isOfTheSame(route.route())))
                 .flatMap(label -> label.variant(scheme))
-                .map(OwnerRouter::priority);
+                .map(OwnerRouter::priority)
+                .or(() -> claims(route)
+                        .boxed()
+                        .filter(_ -> route.copyPolicy().standsIn() && !route.isClaimedBy(self))
+                        .max(Integer::compare));
     }
 
     /**
