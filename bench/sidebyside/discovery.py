@@ -47,7 +47,10 @@ class Node:
         settings = {
             "global": {"checkNewVersion": False},
             "api": {"insecure": self.number > 0},
-            "entryPoints": {"websecure": {"address": f"127.0.0.1:{self.edge}"}, "traefik": {"address": f"127.0.0.1:{self.rest}"}},
+            "entryPoints": {
+                "websecure": {"address": f"127.0.0.1:{self.edge}", "forwardedHeaders": {"trustedIPs": ["127.0.0.0/8"]}},
+                "traefik": {"address": f"127.0.0.1:{self.rest}"},
+            },
             "providers": {"providersThrottleDuration": "200ms", "rest": {"insecure": True}, "file": {"directory": os.path.dirname(self.file)}},
         }
         return running([TRAEFIK, "--configfile=" + self._write("traefik.yaml", settings)], f"{self.directory}/traefik.log")

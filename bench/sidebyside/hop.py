@@ -100,9 +100,8 @@ def _reloads(node: Node) -> str:
         seconds = time.monotonic() - began
     node.write_services()
     visits = crowd.visits
-    by_headers = sum(not visit.failed and visit.body != visit.visitor for visit in visits)
-    row = [str(RELOADS), f"{len(visits):,}", f"{len(visits) / seconds:.0f}", _failures(visits), str(by_headers)]
-    return figures.table(["reloads of HAProxy under the PROXY hop", "requests", "a second", "failed", "went by headers"], [row])
+    row = [str(RELOADS), f"{len(visits):,}", f"{len(visits) / seconds:.0f}", _failures(visits)]
+    return figures.table(["reloads of HAProxy under the PROXY hop", "requests", "a second", "failed"], [row])
 
 
 def _failures(visits: list[visitors.Visit]) -> str:

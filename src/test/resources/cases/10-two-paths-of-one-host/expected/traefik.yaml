@@ -9,14 +9,14 @@ http:
     "shop.example.org":
       rule: "((HostRegexp(`^shop[.]example[.]org[.]?$`)) && !((Header(`X-Outrider-Hop`, `1`) || Header(`X-Outrider-Hop`, `2`)) && (Header(`X-Outrider-For`, `shop.example.org`) || !HeaderRegexp(`X-Outrider-For`, `.`)) && (HeaderRegexp(`Proxy-Authenticate`, `^Outrider `) || HeaderRegexp(`X-Outrider-Node`, `^(3b23066e1cc2|9428c1274bf1|7f7694b50b49)$`) || ClientIP(`10.8.0.2`) || ClientIP(`10.8.0.3`)))) && (Host(`default.outrider.invalid`) || !Host(`default.outrider.invalid`))"
       service: "shop.example.org"
-      middlewares: [":retry", ":hop1:shop.example.org"]
+      middlewares: [":retry:haproxy", ":hop1:shop.example.org"]
       priority: 23
       entryPoints: ["websecure"]
       tls: {}
     "shop.example.org:again":
       rule: "((HostRegexp(`^shop[.]example[.]org[.]?$`)) && Header(`X-Outrider-Hop`, `1`) && (Header(`X-Outrider-For`, `shop.example.org`) || !HeaderRegexp(`X-Outrider-For`, `.`)) && (HeaderRegexp(`Proxy-Authenticate`, `^Outrider `) || HeaderRegexp(`X-Outrider-Node`, `^(3b23066e1cc2|9428c1274bf1|7f7694b50b49)$`) || ClientIP(`10.8.0.2`) || ClientIP(`10.8.0.3`))) && (Host(`default.outrider.invalid`) || !Host(`default.outrider.invalid`))"
       service: "shop.example.org"
-      middlewares: [":retry", ":hop2:shop.example.org"]
+      middlewares: [":retry:haproxy", ":hop2:shop.example.org"]
       priority: 23
       entryPoints: ["websecure"]
       tls: {}
@@ -30,14 +30,14 @@ http:
     "shop.example.org_api":
       rule: "((HostRegexp(`^shop[.]example[.]org[.]?$`) && PathPrefix(`/api`)) && !((Header(`X-Outrider-Hop`, `1`) || Header(`X-Outrider-Hop`, `2`)) && (Header(`X-Outrider-For`, `shop.example.org`) || !HeaderRegexp(`X-Outrider-For`, `.`)) && (HeaderRegexp(`Proxy-Authenticate`, `^Outrider `) || HeaderRegexp(`X-Outrider-Node`, `^(3b23066e1cc2|9428c1274bf1|7f7694b50b49)$`) || ClientIP(`10.8.0.2`) || ClientIP(`10.8.0.3`)))) && (Host(`default.outrider.invalid`) || !Host(`default.outrider.invalid`))"
       service: "shop.example.org_api"
-      middlewares: [":retry", ":hop1:shop.example.org_api"]
+      middlewares: [":retry:haproxy", ":hop1:shop.example.org_api"]
       priority: 45
       entryPoints: ["websecure"]
       tls: {}
     "shop.example.org_api:again":
       rule: "((HostRegexp(`^shop[.]example[.]org[.]?$`) && PathPrefix(`/api`)) && Header(`X-Outrider-Hop`, `1`) && (Header(`X-Outrider-For`, `shop.example.org`) || !HeaderRegexp(`X-Outrider-For`, `.`)) && (HeaderRegexp(`Proxy-Authenticate`, `^Outrider `) || HeaderRegexp(`X-Outrider-Node`, `^(3b23066e1cc2|9428c1274bf1|7f7694b50b49)$`) || ClientIP(`10.8.0.2`) || ClientIP(`10.8.0.3`))) && (Host(`default.outrider.invalid`) || !Host(`default.outrider.invalid`))"
       service: "shop.example.org_api"
-      middlewares: [":retry", ":hop2:shop.example.org_api"]
+      middlewares: [":retry:haproxy", ":hop2:shop.example.org_api"]
       priority: 45
       entryPoints: ["websecure"]
       tls: {}
@@ -78,6 +78,11 @@ http:
       retry:
         attempts: 8
         initialInterval: "10ms"
+    # Waits about five seconds for a HAProxy that restarts. Traefik asks it by HTTP/1.1, so this holds for gRPC too.
+    ":retry:haproxy":
+      retry:
+        attempts: 36
+        initialInterval: "100ms"
     ":strip-www":
       redirectRegex:
         regex: '^(http|https)?://www\.(.+)$'

@@ -25,6 +25,11 @@ http:
       retry:
         attempts: 8
         initialInterval: "10ms"
+    # Waits about five seconds for a HAProxy that restarts. Traefik asks it by HTTP/1.1, so this holds for gRPC too.
+    ":retry:haproxy":
+      retry:
+        attempts: 36
+        initialInterval: "100ms"
     ":strip-www":
       redirectRegex:
         regex: '^(http|https)?://www\.(.+)$'

@@ -9,14 +9,14 @@ http:
     "wildcard.apps.example.org":
       rule: "((HostRegexp(`^.+[.]apps[.]example[.]org[.]?$`) && HostRegexp(`^.+\\.apps\\.example\\.org$`)) && !((Header(`X-Outrider-Hop`, `1`) || Header(`X-Outrider-Hop`, `2`)) && (HeaderRegexp(`X-Outrider-For`, `^(.+[.]apps[.]example[.]org)$`) || !HeaderRegexp(`X-Outrider-For`, `.`)) && (HeaderRegexp(`Proxy-Authenticate`, `^Outrider `) || HeaderRegexp(`X-Outrider-Node`, `^(3b23066e1cc2|9428c1274bf1|7f7694b50b49)$`) || ClientIP(`10.8.0.2`) || ClientIP(`10.8.0.3`)))) && (Host(`default.outrider.invalid`) || !Host(`default.outrider.invalid`))"
       service: "wildcard.apps.example.org"
-      middlewares: [":retry", ":hop1:wildcard.apps.example.org"]
+      middlewares: [":retry:haproxy", ":hop1:wildcard.apps.example.org"]
       priority: 38
       entryPoints: ["websecure"]
       tls: {}
     "wildcard.apps.example.org:again":
       rule: "((HostRegexp(`^.+[.]apps[.]example[.]org[.]?$`) && HostRegexp(`^.+\\.apps\\.example\\.org$`)) && Header(`X-Outrider-Hop`, `1`) && (HeaderRegexp(`X-Outrider-For`, `^(.+[.]apps[.]example[.]org)$`) || !HeaderRegexp(`X-Outrider-For`, `.`)) && (HeaderRegexp(`Proxy-Authenticate`, `^Outrider `) || HeaderRegexp(`X-Outrider-Node`, `^(3b23066e1cc2|9428c1274bf1|7f7694b50b49)$`) || ClientIP(`10.8.0.2`) || ClientIP(`10.8.0.3`))) && (Host(`default.outrider.invalid`) || !Host(`default.outrider.invalid`))"
       service: "wildcard.apps.example.org"
-      middlewares: [":retry", ":hop2:wildcard.apps.example.org"]
+      middlewares: [":retry:haproxy", ":hop2:wildcard.apps.example.org"]
       priority: 38
       entryPoints: ["websecure"]
       tls: {}
@@ -52,6 +52,11 @@ http:
       retry:
         attempts: 8
         initialInterval: "10ms"
+    # Waits about five seconds for a HAProxy that restarts. Traefik asks it by HTTP/1.1, so this holds for gRPC too.
+    ":retry:haproxy":
+      retry:
+        attempts: 36
+        initialInterval: "100ms"
     ":strip-www":
       redirectRegex:
         regex: '^(http|https)?://www\.(.+)$'

@@ -9,14 +9,14 @@ http:
     "notes.example.org":
       rule: "((HostRegexp(`^notes[.]example[.]org[.]?$`)) && !((Header(`X-Outrider-Hop`, `1`) || Header(`X-Outrider-Hop`, `2`)) && (Header(`X-Outrider-For`, `notes.example.org`) || !HeaderRegexp(`X-Outrider-For`, `.`)) && (HeaderRegexp(`Proxy-Authenticate`, `^Outrider `) || HeaderRegexp(`X-Outrider-Node`, `^(3b23066e1cc2|9428c1274bf1|7f7694b50b49)$`) || ClientIP(`10.8.0.2`) || ClientIP(`10.8.0.3`)))) && (Host(`default.outrider.invalid`) || !Host(`default.outrider.invalid`))"
       service: "notes.example.org"
-      middlewares: [":retry", ":hop1:notes.example.org"]
+      middlewares: [":retry:haproxy", ":hop1:notes.example.org"]
       priority: 24
       entryPoints: ["websecure"]
       tls: {}
     "notes.example.org:again":
       rule: "((HostRegexp(`^notes[.]example[.]org[.]?$`)) && Header(`X-Outrider-Hop`, `1`) && (Header(`X-Outrider-For`, `notes.example.org`) || !HeaderRegexp(`X-Outrider-For`, `.`)) && (HeaderRegexp(`Proxy-Authenticate`, `^Outrider `) || HeaderRegexp(`X-Outrider-Node`, `^(3b23066e1cc2|9428c1274bf1|7f7694b50b49)$`) || ClientIP(`10.8.0.2`) || ClientIP(`10.8.0.3`))) && (Host(`default.outrider.invalid`) || !Host(`default.outrider.invalid`))"
       service: "notes.example.org"
-      middlewares: [":retry", ":hop2:notes.example.org"]
+      middlewares: [":retry:haproxy", ":hop2:notes.example.org"]
       priority: 24
       entryPoints: ["websecure"]
       tls: {}
@@ -52,6 +52,11 @@ http:
       retry:
         attempts: 8
         initialInterval: "10ms"
+    # Waits about five seconds for a HAProxy that restarts. Traefik asks it by HTTP/1.1, so this holds for gRPC too.
+    ":retry:haproxy":
+      retry:
+        attempts: 36
+        initialInterval: "100ms"
     ":strip-www":
       redirectRegex:
         regex: '^(http|https)?://www\.(.+)$'

@@ -9,14 +9,14 @@ http:
     "blog.example.org":
       rule: "((HostRegexp(`^blog[.]example[.]org[.]?$`)) && !((Header(`X-Outrider-Hop`, `1`) || Header(`X-Outrider-Hop`, `2`)) && (Header(`X-Outrider-For`, `blog.example.org`) || !HeaderRegexp(`X-Outrider-For`, `.`)) && (HeaderRegexp(`Proxy-Authenticate`, `^Outrider `) || HeaderRegexp(`X-Outrider-Node`, `^(3b23066e1cc2|9428c1274bf1|7f7694b50b49)$`) || ClientIP(`10.8.0.2`) || ClientIP(`10.8.0.3`)))) && (Host(`default.outrider.invalid`) || !Host(`default.outrider.invalid`))"
       service: "blog.example.org"
-      middlewares: [":retry", ":hop1:blog.example.org"]
+      middlewares: [":retry:haproxy", ":hop1:blog.example.org"]
       priority: 23
       entryPoints: ["websecure"]
       tls: {}
     "blog.example.org:again":
       rule: "((HostRegexp(`^blog[.]example[.]org[.]?$`)) && Header(`X-Outrider-Hop`, `1`) && (Header(`X-Outrider-For`, `blog.example.org`) || !HeaderRegexp(`X-Outrider-For`, `.`)) && (HeaderRegexp(`Proxy-Authenticate`, `^Outrider `) || HeaderRegexp(`X-Outrider-Node`, `^(3b23066e1cc2|9428c1274bf1|7f7694b50b49)$`) || ClientIP(`10.8.0.2`) || ClientIP(`10.8.0.3`))) && (Host(`default.outrider.invalid`) || !Host(`default.outrider.invalid`))"
       service: "blog.example.org"
-      middlewares: [":retry", ":hop2:blog.example.org"]
+      middlewares: [":retry:haproxy", ":hop2:blog.example.org"]
       priority: 23
       entryPoints: ["websecure"]
       tls: {}
@@ -30,14 +30,14 @@ http:
     "photos.example.org":
       rule: "((HostRegexp(`^photos[.]example[.]org[.]?$`)) && !((Header(`X-Outrider-Hop`, `1`) || Header(`X-Outrider-Hop`, `2`)) && (Header(`X-Outrider-For`, `photos.example.org`) || !HeaderRegexp(`X-Outrider-For`, `.`)) && (HeaderRegexp(`Proxy-Authenticate`, `^Outrider `) || HeaderRegexp(`X-Outrider-Node`, `^(3b23066e1cc2|9428c1274bf1|7f7694b50b49)$`) || ClientIP(`10.8.0.2`) || ClientIP(`10.8.0.3`))) && !(HeaderRegexp(`X-Forwarded-For`, `.`) || HeaderRegexp(`Forwarded`, `.`) || HeaderRegexp(`Cf-Connecting-Ip`, `.`) || HeaderRegexp(`X-Outrider-Node`, `.`))) && (Host(`default.outrider.invalid`) || !Host(`default.outrider.invalid`))"
       service: "photos.example.org"
-      middlewares: ["photos.example.org:allowed", ":retry", ":hop1:photos.example.org"]
+      middlewares: ["photos.example.org:allowed", ":retry:haproxy", ":hop1:photos.example.org"]
       priority: 25
       entryPoints: ["websecure"]
       tls: {}
     "photos.example.org:again":
       rule: "((HostRegexp(`^photos[.]example[.]org[.]?$`)) && Header(`X-Outrider-Hop`, `1`) && (Header(`X-Outrider-For`, `photos.example.org`) || !HeaderRegexp(`X-Outrider-For`, `.`)) && (HeaderRegexp(`Proxy-Authenticate`, `^Outrider `) || HeaderRegexp(`X-Outrider-Node`, `^(3b23066e1cc2|9428c1274bf1|7f7694b50b49)$`) || ClientIP(`10.8.0.2`) || ClientIP(`10.8.0.3`)) && !(HeaderRegexp(`X-Forwarded-For`, `.`) || HeaderRegexp(`Forwarded`, `.`) || HeaderRegexp(`Cf-Connecting-Ip`, `.`) || HeaderRegexp(`X-Outrider-Node`, `.`))) && (Host(`default.outrider.invalid`) || !Host(`default.outrider.invalid`))"
       service: "photos.example.org"
-      middlewares: ["photos.example.org:allowed", ":retry", ":hop2:photos.example.org"]
+      middlewares: ["photos.example.org:allowed", ":retry:haproxy", ":hop2:photos.example.org"]
       priority: 25
       entryPoints: ["websecure"]
       tls: {}
@@ -85,6 +85,11 @@ http:
       retry:
         attempts: 8
         initialInterval: "10ms"
+    # Waits about five seconds for a HAProxy that restarts. Traefik asks it by HTTP/1.1, so this holds for gRPC too.
+    ":retry:haproxy":
+      retry:
+        attempts: 36
+        initialInterval: "100ms"
     ":strip-www":
       redirectRegex:
         regex: '^(http|https)?://www\.(.+)$'

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 public final class StoredFiles {
     /** The places of values that a release wrote only for older programs, or to guess from mounts which copies are a pool. */
     static final Pattern FOR_OLDER_PROGRAMS = Pattern.compile(
-            ".*/((guarded_)?routes/\\d+/(secure|plain|priority|allowed/\\d+)|former_pools/\\d+|excused|ages/.*)"
+            ".*/((guarded_)?routes/\\d+/(secure|plain|priority|allowed/\\d+)|former_pools/\\d+|excused|door|ages/.*)"
                     + "|/pools/.*|.*/places/\\d+/data/.*");
 
     private StoredFiles() {}

@@ -16,17 +16,12 @@ import org.bolabaden.outrider.support.names.HostName;
  */
 public record TrustedProxyAddresses(String own, List<String> nodes, Optional<String> subnet) {
     /**
-     * Adds to {@code changes} the changes that the entry point needs to learn a client's address by either hop. The
+     * Adds to {@code changes} the changes that the entry point needs to learn a client's address by the PROXY hop. The
      * addresses that it already trusts are kept.
      */
     void check(EntryPoint entryPoint, RequiredTraefikChanges changes) {
         String name = entryPoint.name();
-        Optional<RequiredTraefikSetting> proxy = trusting(name, "proxyProtocol", entryPoint.proxyProtocol());
-        proxy.ifPresent(changes.settings::add);
-        // A Traefik that takes the PROXY hop works without this, so "outrider lint" is left to tell of it there.
-        if (proxy.isPresent() && !entryPoint.forwardedHeaders().insecure()) {
-            trusting(name, "forwardedHeaders", entryPoint.forwardedHeaders()).ifPresent(changes.settings::add);
-        }
+        trusting(name, entryPoint.proxyProtocol()).ifPresent(changes.settings::add);
         if (entryPoint.proxyProtocol().insecure()) {
             changes.removals.add(List.of("entryPoints", name, "proxyProtocol", "insecure"));
             changes.warnings.add("the entry point " + name + " trusts every client's PROXY header,"
@@ -39,7 +34,7 @@ public record TrustedProxyAddresses(String own, List<String> nodes, Optional<Str
     }
 
     /** Returns the list of trusted addresses with the nodes added; empty if it has them all. */
-    private Optional<RequiredTraefikSetting> trusting(String entryPoint, String key, EntryPoint.Trust trust) {
+    private Optional<RequiredTraefikSetting> trusting(String entryPoint, EntryPoint.Trust trust) {
         List<String> missing =
                 nodes.stream().filter(node -> !isIn(node, trust.trustedIps())).toList();
         if (missing.isEmpty()) {
@@ -48,7 +43,7 @@ public record TrustedProxyAddresses(String own, List<String> nodes, Optional<Str
         List<String> all = Stream.concat(
                         trust.trustedIps().stream(), subnet.map(Stream::of).orElseGet(missing::stream))
                 .toList();
-        return Optional.of(RequiredTraefikSetting.list(all, "entryPoints", entryPoint, key, "trustedIPs"));
+        return Optional.of(RequiredTraefikSetting.list(all, "entryPoints", entryPoint, "proxyProtocol", "trustedIPs"));
     }
 
     /**

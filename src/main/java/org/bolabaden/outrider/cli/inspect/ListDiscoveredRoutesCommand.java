@@ -34,8 +34,8 @@ public final class ListDiscoveredRoutesCommand extends JsonOutputBaseCommand {
         boolean healthy = all.fault().isEmpty() && !(diff && !differences.isNone());
         return tell(response, healthy, terminal -> {
             if (!all.on()) {
-                terminal.say(
-                        "discovery is off: write discovery: {} into watcher.yaml to serve the routes in container labels");
+                terminal.say("discovery is off: write discovery: {} into watcher.yaml to serve the routes in container"
+                        + " labels");
                 return;
             }
             all.fault().ifPresent(why -> terminal.say(terminal.bad(why)));
@@ -132,9 +132,11 @@ public final class ListDiscoveredRoutesCommand extends JsonOutputBaseCommand {
                     .printf(
                             "%s  %s%n",
                             name,
-                            hop.reason().isEmpty()
-                                    ? "PROXY, with the client's address"
-                                    : "client's address passed by headers");
+                            switch (hop.way()) {
+                                case "proxy" -> "PROXY, with the client's address";
+                                case "headers" -> "client's address passed by headers";
+                                default -> "not at all";
+                            });
             hop.detour().ifPresent(via -> terminal.say("  no direct link: requests are relayed through " + via));
             if (!hop.reason().isEmpty()) {
                 terminal.say("  " + hop.reason());

@@ -100,10 +100,11 @@ final class RequestPathFaultCollector {
     /** Says how requests are passed on to each other node, at the first of its entry points. */
     private Map<NodeName, String> hops() {
         return discoveryLoop.view().status().hops().stream()
+                .filter(hop -> hop.kind() != HopToPeerEntryPoint.Kind.NONE)
                 .sorted(Comparator.comparing(HopToPeerEntryPoint::scheme))
                 .collect(Collectors.toMap(
                         HopToPeerEntryPoint::node,
-                        hop -> (hop.kind() == HopToPeerEntryPoint.Kind.PROXY ? "by the PROXY hop" : "by headers")
+                        hop -> (hop.kind() == HopToPeerEntryPoint.Kind.HEADERS ? "by headers" : "by the PROXY hop")
                                 + hop.detour().map(via -> ", through " + via).orElse(""),
                         (first, _) -> first));
     }

@@ -132,9 +132,7 @@ public record RoutingFeature(
                         .filter(HopToPeerEntryPoint::broken)
                         .map(HopToPeerEntryPoint::reason)
                         .findFirst(),
-                discovery.unserved().isEmpty()
-                        ? "other nodes' containers do not see the client's address"
-                        : "this node does not serve all sites of the other nodes",
+                "this node does not serve all sites of the other nodes",
                 "'outrider discovered' shows how requests are forwarded to each node, and the host names that"
                         + " are not served here.");
         found.failure(

@@ -16,7 +16,6 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
-import org.bolabaden.outrider.fleet.discovery.hops.ClientIpRemedies;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChangeEvents;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
 import org.bolabaden.outrider.fleet.discovery.hops.HopToPeerEntryPoint;
@@ -172,7 +171,7 @@ public record ConfigWithDiscoveredServices(
             Optional<String> fault,
             Optional<TraefikHopRemedies> remedies,
             List<String> moreRemedies) {
-        ClientIpRemedies clientIp = new ClientIpRemedies(choices);
+
         Map<NodeName, Integer> routeCounts = new TreeMap<>();
         choices.routesByNode()
                 .forEach((node, routes) -> routeCounts.put(node, (int) routes.routes().stream()
@@ -187,14 +186,12 @@ public record ConfigWithDiscoveredServices(
                         .refusals(input.routesByNode());
         return new DiscoveryStatus(
                 true,
-                Stream.of(
+                Stream.concat(
                                 localOnly.stream(),
-                                clientIp.localOnly(),
                                 new RejectedHostClaimHandler(self(), shared.routes(), shared.refused())
                                         .localOnly(choices.own()
                                                 .map(NodeRoutes::routes)
                                                 .orElse(List.of())))
-                        .flatMap(some -> some)
                         .toList(),
                 fault,
                 routeCounts,

@@ -72,12 +72,8 @@ public final class TlsPassthroughDiscoveryAdapter {
         Map<NodeName, PassthroughPeers.Peer> peers = new TreeMap<>();
         hops.routesByNode().forEach((node, nodeRoutes) -> peers.put(node, peer(nodeRoutes, claimed, hops.probes())));
         OneAtATimeRelays relays = relayPort(configured.settings(), hops)
-                .map(port -> OneAtATimeRelays.of(
-                        unavailable.holders(),
-                        hops.self(),
-                        peers,
-                        port,
-                        !hops.probes().through().isEmpty()))
+                .map(port ->
+                        OneAtATimeRelays.of(unavailable.holders(), hops.self(), peers, port, hops.haproxyAnswers()))
                 .orElse(OneAtATimeRelays.NONE);
         peers.remove(hops.self());
         HostNameOwnershipRules rules = new HostNameOwnershipRules(configured.registry(), AbsentNodes.ALL_ALIVE);

@@ -2,6 +2,7 @@ package org.bolabaden.outrider.fleet.ownership;
 
 import static org.bolabaden.outrider.config.registry.routes.EntryPointScheme.HTTPS;
 
+import java.util.Comparator;
 import org.bolabaden.outrider.fleet.ownership.RouteClaim.Source;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 
@@ -73,25 +74,12 @@ record CopyComparison(RouteClaim claim, RouteClaim strict, boolean listed) {
                 && Rule.readOrGuess(claim.requests().rule()).usesClientIp();
     }
 
-    /**
-     * Where each copy has something that the other lacks, one serves if it certainly keeps strangers out. A
-     * {@code forwardAuth} or a plugin may only ban addresses, so two copies with nothing else close each other.
-     */
+    /** Where each copy has something that the other lacks, the older one serves, unless plain HTTP bypasses it alone. */
     private boolean prevails() {
-        int order = certainty(claim) - certainty(strict);
         return lacks(strict, claim)
-                && certainty(claim) > 0
-                && (order > 0 || (order == 0 && RouteClaim.OLDEST_FIRST.compare(claim, strict) < 0));
-    }
-
-    private static int certainty(RouteClaim claim) {
-        RouteClaim.AccessControl access = claim.access();
-        if (access.isBypassed()) {
-            return 0;
-        }
-        if (access.named().stream().anyMatch(AccessMiddleware::asksForPassword)) {
-            return 2;
-        }
-        return access.limitsAddresses() || usesClientIp(claim) ? 1 : 0;
+                && Comparator.comparing((RouteClaim one) -> one.access().isBypassed())
+                                .thenComparing(RouteClaim.OLDEST_FIRST)
+                                .compare(claim, strict)
+                        < 0;
     }
 }

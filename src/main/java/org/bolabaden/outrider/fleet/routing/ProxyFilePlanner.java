@@ -46,7 +46,7 @@ final class ProxyFilePlanner {
             routers.put(OutriderOwnedRouterFile.HOP, Optional.empty());
         } else if (!choices.ownEntryPoints().isEmpty()) {
             Optional<Endpoint> listener =
-                    choices.carries() ? settings.discovery().map(DiscoverySettings::hopBind) : Optional.empty();
+                    choices.hasHaproxy() ? settings.discovery().map(DiscoverySettings::hopBind) : Optional.empty();
             keep(new HopProbeRouters(choices.ownEntryPoints(), choices.nodes().ofAll(), listener));
         }
         return this;

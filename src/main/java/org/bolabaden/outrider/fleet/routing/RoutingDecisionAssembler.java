@@ -156,7 +156,7 @@ record RoutingDecisionAssembler(
                 PlannedProxyFiles.class,
                 List.of(configured, choices, moves.hops(), challenges, relayPort, passthrough, caCertificates, holding),
                 () -> new ProxyFilePlanner(configured.settings())
-                        .hop(choices.with(moves.hops()), holding)
+                        .hop(choices, holding)
                         .challenges(challenges, relayPort)
                         .passthrough(passthrough)
                         .with(NodeCaCertificates.desiredCopy(configured.settings(), moves.hops(), caCertificates)));

@@ -16,10 +16,10 @@ class TraefikRequirementsTest {
     private static final String TRUST = " --entryPoints.websecure.proxyProtocol.trustedIPs=10.8.0.1,10.8.0.2 ";
     private static final String FILES = " --providers.file.directory=/routes ";
     private static final String COMPLETE_FILE = """
-            api: {}
-            providers: {file: {directory: /routes}}
-            entryPoints: {websecure: {address: ":443", proxyProtocol: {trustedIPs: [10.8.0.0/24]}}}
-            """;
+        api: {}
+        providers: {file: {directory: /routes}}
+        entryPoints: {websecure: {address: ":443", proxyProtocol: {trustedIPs: [10.8.0.0/24]}}}
+        """;
 
     private static DescribedTraefik with(String flags) {
         return new DescribedTraefik(flags).usualPorts().mount("/srv/stack/dynamic", "/routes");
@@ -30,25 +30,24 @@ class TraefikRequirementsTest {
     }
 
     @Test
-    void theTraefikOfAFirstTutorialLacksFourFlagsAndAMount() throws IOException {
+    void theTraefikOfAFirstTutorialLacksThreeFlagsAndAMount() throws IOException {
         DescribedTraefik traefik = new DescribedTraefik("--providers.docker --entrypoints.web.address=:80"
                         + " --entrypoints.web.http.redirections.entrypoint.to=https --entrypoints.https.address=:443")
                 .usualPorts();
 
         assertThat(traefik.text()).isEqualTo("""
-                Traefik runs in the container proxy, and takes its settings from its flags.
+            Traefik runs in the container proxy, and takes its settings from its flags.
 
-                Add to "command" of the service proxy in /srv/stack/compose.yaml:
-                    - --api=true
-                    - --entrypoints.https.forwardedHeaders.trustedIPs=10.8.0.1,10.8.0.2
-                    - --entrypoints.https.proxyProtocol.trustedIPs=10.8.0.1,10.8.0.2
-                    - --providers.file.directory=/outrider
+            Add to "command" of the service proxy in /srv/stack/compose.yaml:
+                - --api=true
+                - --entrypoints.https.proxyProtocol.trustedIPs=10.8.0.1,10.8.0.2
+                - --providers.file.directory=/outrider
 
-                Add to "volumes" of the service proxy in /srv/stack/compose.yaml:
-                    - /etc/bolabaden/routes:/outrider
+            Add to "volumes" of the service proxy in /srv/stack/compose.yaml:
+                - /etc/bolabaden/routes:/outrider
 
-                Then run your usual docker compose up -d.
-                """);
+            Then run your usual docker compose up -d.
+            """);
         assertThat(traefik.needs().areMet()).isFalse();
     }
 
@@ -71,17 +70,15 @@ class TraefikRequirementsTest {
                                 + "--entryPoints.websecure.proxyProtocol.trustedIPs=192.0.2.0/24,10.8.0.1")
                         .text())
                 .contains("""
-                        Change in "command" of the service proxy in /srv/stack/compose.yaml:
-                            - --entryPoints.websecure.proxyProtocol.trustedIPs=192.0.2.0/24,10.8.0.1,10.8.0.2
-                        """);
+                    Change in "command" of the service proxy in /srv/stack/compose.yaml:
+                        - --entryPoints.websecure.proxyProtocol.trustedIPs=192.0.2.0/24,10.8.0.1,10.8.0.2
+                    """);
     }
 
     @Test
     void aPlainEntryPointThatServesNeedsTheNodesToo() throws IOException {
         assertThat(complete("--entryPoints.web.address=:80").lines())
-                .containsExactly(
-                        "- --entryPoints.web.forwardedHeaders.trustedIPs=10.8.0.1,10.8.0.2",
-                        "- --entryPoints.web.proxyProtocol.trustedIPs=10.8.0.1,10.8.0.2");
+                .containsExactly("- --entryPoints.web.proxyProtocol.trustedIPs=10.8.0.1,10.8.0.2");
     }
 
     @Test
@@ -146,19 +143,17 @@ class TraefikRequirementsTest {
                         "api:\nentrypoints: {https: {address: ':443'}}\nproviders: {file: {directory: routes}}");
 
         assertThat(traefik.text()).endsWith("""
-                Merge into /srv/stack/traefik.yml:
-                    entrypoints:
-                      https:
-                        forwardedHeaders:
-                          trustedIPs: ["10.8.0.1", "10.8.0.2"]
-                        proxyProtocol:
-                          trustedIPs: ["10.8.0.1", "10.8.0.2"]
+            Merge into /srv/stack/traefik.yml:
+                entrypoints:
+                  https:
+                    proxyProtocol:
+                      trustedIPs: ["10.8.0.1", "10.8.0.2"]
 
-                Change in /srv/stack/traefik.yml:
-                    api: {}
+            Change in /srv/stack/traefik.yml:
+                api: {}
 
-                Then restart Traefik: docker restart proxy
-                """);
+            Then restart Traefik: docker restart proxy
+            """);
     }
 
     @Test
@@ -178,7 +173,6 @@ class TraefikRequirementsTest {
                         .publishing("203.0.113.5", 443, 443)
                         .lines())
                 .containsExactly(
-                        "-e TRAEFIK_ENTRYPOINTS_WEBSECURE_FORWARDEDHEADERS_TRUSTEDIPS=10.8.0.1,10.8.0.2",
                         "-e TRAEFIK_ENTRYPOINTS_WEBSECURE_PROXYPROTOCOL_TRUSTEDIPS=10.8.0.1,10.8.0.2",
                         "-e TRAEFIK_PROVIDERS_FILE_DIRECTORY=/outrider",
                         "-v /etc/bolabaden/routes:/outrider",
@@ -192,9 +186,7 @@ class TraefikRequirementsTest {
                 .publishing("", 443, 8443);
 
         assertThat(traefik.lines())
-                .containsExactly(
-                        "- --entryPoints.outside.forwardedHeaders.trustedIPs=10.8.0.1,10.8.0.2",
-                        "- --entryPoints.outside.proxyProtocol.trustedIPs=10.8.0.1,10.8.0.2");
+                .containsExactly("- --entryPoints.outside.proxyProtocol.trustedIPs=10.8.0.1,10.8.0.2");
         assertThat(traefik.needs().variables())
                 .contains("HTTPS_ENTRYPOINT=outside")
                 .noneMatch(fact -> fact.startsWith("EDGE"));
@@ -238,9 +230,7 @@ class TraefikRequirementsTest {
     @Test
     void aSubnetOfNodesAloneStandsForTheirAddresses() throws IOException {
         assertThat(with("--api" + HTTPS + FILES).subnet("10.8.0.0/24").lines())
-                .containsExactly(
-                        "- --entryPoints.websecure.forwardedHeaders.trustedIPs=10.8.0.0/24",
-                        "- --entryPoints.websecure.proxyProtocol.trustedIPs=10.8.0.0/24");
+                .containsExactly("- --entryPoints.websecure.proxyProtocol.trustedIPs=10.8.0.0/24");
     }
 
     @ParameterizedTest

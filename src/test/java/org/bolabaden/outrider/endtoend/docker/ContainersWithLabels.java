@@ -122,10 +122,8 @@ class ContainersWithLabels {
         String discovered = hosts.node(1).sh(TraefikHosts.outrider() + " discovered");
         assertThat(discovered).contains("nonsense@docker", "has this node's name in it");
         assertThat(discovered.lines().filter(line -> line.contains("warning")))
-                .as("only the two warnings of the hop by headers")
-                .satisfiesExactly(
-                        first -> assertThat(first).contains("websecure.proxyProtocol.trustedIPs"),
-                        second -> assertThat(second).contains("its own list of trusted proxies"));
+                .as("only the warning of the hop by headers")
+                .satisfiesExactly(only -> assertThat(only).contains("its own list of trusted proxies"));
     }
 
     @Test
@@ -237,22 +235,22 @@ class ContainersWithLabels {
     @Order(6)
     void withoutTheInstallerARollbackHasComposeStartTheEarlierImage() {
         String release = """
-                mkdir -p /usr/local/store; cd /usr/local/store
-                printf 'FROM nginx:1.31\\n%2$s\\n' | docker build -q -t store:%1$d - >/dev/null
-                cat >compose.yaml <<'END'
-                services:
-                  web:
-                    image: store:%1$d
-                    volumes: ["%3$s:/etc/nginx/nginx.conf:ro"]
-                    labels:
-                      traefik.enable: true
-                      traefik.http.routers.store.rule: Host(`store.example.org`)
-                      traefik.http.routers.store.entrypoints: websecure
-                      traefik.http.routers.store.tls.certresolver: letsencrypt
-                      traefik.http.services.store.loadbalancer.server.port: 80
-                    hostname: store
-                END
-                """;
+            mkdir -p /usr/local/store; cd /usr/local/store
+            printf 'FROM nginx:1.31\\n%2$s\\n' | docker build -q -t store:%1$d - >/dev/null
+            cat >compose.yaml <<'END'
+            services:
+              web:
+                image: store:%1$d
+                volumes: ["%3$s:/etc/nginx/nginx.conf:ro"]
+                labels:
+                  traefik.enable: true
+                  traefik.http.routers.store.rule: Host(`store.example.org`)
+                  traefik.http.routers.store.entrypoints: websecure
+                  traefik.http.routers.store.tls.certresolver: letsencrypt
+                  traefik.http.services.store.loadbalancer.server.port: 80
+                hostname: store
+            END
+            """;
         DockerHost node = hosts.node(1);
         node.sh(release.formatted(1, "LABEL good=yes", hosts.file("nginx.conf")) + "docker compose up -d 2>&1");
         everyNodeAnswers(echo("store", "store.example.org", "/cart"), "https://store.example.org/cart");
@@ -312,8 +310,8 @@ class ContainersWithLabels {
     @Order(9)
     void aPortWithALabelOfOutridersIsServedByEachHaproxy() {
         hosts.node(2)
-                .sh(
-                        "docker run -d --restart always --hostname port -p 10.8.0.2:18080:80 -l outrider.tcp=8080:80 nginx:1.31");
+                .sh("docker run -d --restart always --hostname port -p 10.8.0.2:18080:80 -l outrider.tcp=8080:80"
+                        + " nginx:1.31");
         for (DockerHost node : hosts.all()) {
             await().atMost(TraefikHosts.TIMEOUT)
                     .until(() -> node.run("grep :8080 /etc/haproxy/tcp.cfg").exit() == 0);

@@ -28,18 +28,18 @@ final class TraefikHosts implements Cluster, AutoCloseable {
     static final Duration TIMEOUT = Duration.ofMinutes(2);
     // Keeps a connection to each node, and prints how many seconds after the first one the last one answers for a host.
     private static final String STOPWATCH = """
-            import http.client, ssl, sys, time
-            doors = [http.client.HTTPSConnection(address, context=ssl._create_unverified_context()) for address in sys.argv[2:]]
-            times = []
-            while doors:
-                for door in list(doors):
-                    door.request("GET", "/", headers={"Host": sys.argv[1]})
-                    if door.getresponse().read().startswith(b"served by"):
-                        times.append(time.monotonic())
-                        doors.remove(door)
-                time.sleep(0.02)
-            print(times[-1] - times[0])
-            """;
+        import http.client, ssl, sys, time
+        doors = [http.client.HTTPSConnection(address, context=ssl._create_unverified_context()) for address in sys.argv[2:]]
+        times = []
+        while doors:
+            for door in list(doors):
+                door.request("GET", "/", headers={"Host": sys.argv[1]})
+                if door.getresponse().read().startswith(b"served by"):
+                    times.append(time.monotonic())
+                    doors.remove(door)
+            time.sleep(0.02)
+        print(times[-1] - times[0])
+        """;
 
     private final DockerHosts hosts = new DockerHosts();
     private final List<DockerHost> nodes = new ArrayList<>();
@@ -55,15 +55,15 @@ final class TraefikHosts implements Cluster, AutoCloseable {
         hosts.internet().publish(nodes);
         Files.writeString(file("large"), large());
         Files.writeString(file("nginx.conf"), """
-                master_process off;
-                events {}
-                http { server {
-                  access_log off;
-                  location = / { return 200 "served by $hostname\\n"; }
-                  location = /large { root /srv; }
-                  location / { return 200 "$hostname $host $request_uri $http_x_real_ip\\n"; }
-                } }
-                """);
+            master_process off;
+            events {}
+            http { server {
+              access_log off;
+              location = / { return 200 "served by $hostname\\n"; }
+              location = /large { root /srv; }
+              location / { return 200 "$hostname $host $request_uri $http_x_real_ip\\n"; }
+            } }
+            """);
         node(1).sh(
                         "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=client -keyout %s -out %s"
                                 .formatted(file("client.key"), file("client.pem")));
@@ -85,63 +85,63 @@ final class TraefikHosts implements Cluster, AutoCloseable {
     /** With a wildcard by DNS-01, and certificates by HTTP-01 for what that does not cover. */
     private void startTraefik(DockerHost node) {
         node.sh("""
-                mkdir -p /etc/traefik/dynamic
-                cat >/etc/traefik/traefik.yml <<'END'
-                global: {checkNewVersion: false}
-                api: {}
-                providers:
-                  providersThrottleDuration: 200ms
-                  docker: {exposedByDefault: false, defaultRule: "Host(`{{ normalize .Name }}.example.org`)"}
-                  file: {directory: /etc/traefik/dynamic, watch: true}
-                entryPoints:
-                  web: {address: ":80", allowACMEByPass: true}
-                  websecure:
-                    address: ":443"
-                    forwardedHeaders: {trustedIPs: [10.8.0.1, 10.8.0.2, 10.8.0.3]}
-                certificatesResolvers:
-                  dns: {acme: {storage: /dns.json, keyType: EC256, dnsChallenge: {provider: cloudflare, resolvers: ["%2$s:53"]}}}
-                  letsencrypt: {acme: {storage: /http.json, keyType: EC256, httpChallenge: {entryPoint: web}}}
-                END
-                cp %4$s /etc/traefik/default.key
-                cat >/etc/traefik/dynamic/tls.yaml <<'END'
-                http:
-                  routers:
-                    wildcard: {rule: "Host(`wildcard.example.org`)", service: noop@internal, tls: {certResolver: dns, domains: [{main: "*.example.org"}]}}
-                tls:
-                  stores: {default: {defaultCertificate: {certFile: /client.pem, keyFile: /etc/traefik/default.key}}}
-                  options: {clients: {clientAuth: {caFiles: [/client.pem], clientAuthType: RequireAndVerifyClientCert}}}
-                END
-                docker run -d --name traefik --restart always --network host -v /etc/traefik:/etc/traefik -v %1$s:/client.pem:ro \\
-                    -e CF_DNS_API_TOKEN=%3$s -v /run/docker.sock:/var/run/docker.sock:ro traefik:v3.7.23
-                """.formatted(file("client.pem"), PublicDns.ADDRESS, CloudflareStandIn.TOKEN, file("client.key")));
+            mkdir -p /etc/traefik/dynamic
+            cat >/etc/traefik/traefik.yml <<'END'
+            global: {checkNewVersion: false}
+            api: {}
+            providers:
+              providersThrottleDuration: 200ms
+              docker: {exposedByDefault: false, defaultRule: "Host(`{{ normalize .Name }}.example.org`)"}
+              file: {directory: /etc/traefik/dynamic, watch: true}
+            entryPoints:
+              web: {address: ":80", allowACMEByPass: true, forwardedHeaders: {trustedIPs: [10.8.0.1, 10.8.0.2, 10.8.0.3]}}
+              websecure:
+                address: ":443"
+                forwardedHeaders: {trustedIPs: [10.8.0.1, 10.8.0.2, 10.8.0.3]}
+            certificatesResolvers:
+              dns: {acme: {storage: /dns.json, keyType: EC256, dnsChallenge: {provider: cloudflare, resolvers: ["%2$s:53"]}}}
+              letsencrypt: {acme: {storage: /http.json, keyType: EC256, httpChallenge: {entryPoint: web}}}
+            END
+            cp %4$s /etc/traefik/default.key
+            cat >/etc/traefik/dynamic/tls.yaml <<'END'
+            http:
+              routers:
+                wildcard: {rule: "Host(`wildcard.example.org`)", service: noop@internal, tls: {certResolver: dns, domains: [{main: "*.example.org"}]}}
+            tls:
+              stores: {default: {defaultCertificate: {certFile: /client.pem, keyFile: /etc/traefik/default.key}}}
+              options: {clients: {clientAuth: {caFiles: [/client.pem], clientAuthType: RequireAndVerifyClientCert}}}
+            END
+            docker run -d --name traefik --restart always --network host -v /etc/traefik:/etc/traefik -v %1$s:/client.pem:ro \\
+                -e CF_DNS_API_TOKEN=%3$s -v /run/docker.sock:/var/run/docker.sock:ro traefik:v3.7.23
+            """.formatted(file("client.pem"), PublicDns.ADDRESS, CloudflareStandIn.TOKEN, file("client.key")));
     }
 
     void startOutrider(DockerHost node) {
         node.sh("""
-                mkdir -p /etc/haproxy
-                (umask 077; echo the-token-of-these-three-hosts >/etc/bolabaden/peers_token)
-                cat >/etc/bolabaden/watcher.yaml <<'END'
-                discovery: {ca_file: /etc/traefik/root.pem, docker: "unix:///run/docker.sock"}
-                traefik: {https_entrypoint: websecure, cert_resolver: letsencrypt}
-                haproxy: {socket: /run/admin.sock, master_socket: /run/master.sock}
-                templates:
-                  - {input: "builtin:traefik-http", output: /etc/traefik/dynamic/outrider.yaml}
-                  - {input: "builtin:haproxy-tcp", output: /etc/haproxy/tcp.cfg}
-                api: {listen: "%2$s:9180"}
-                peers: {token_file: peers_token}
-                state_dir: /var/lib/bolabaden/outrider
-                END
-                cat >/etc/bolabaden/services.yaml <<'END'
-                version: 1
-                nodes:
-                  node1.example.org: {address: 10.8.0.1}
-                  node2.example.org: {address: 10.8.0.2}
-                  node3.example.org: {address: 10.8.0.3}
-                END
-                cp %1$s /etc/traefik/root.pem
-                setsid %3$s run >>/run/outrider.log 2>&1 </dev/null &
-                echo $! >/run/outrider.pid
-                """.formatted(hosts.internet().root(), node.address(), outrider()));
+            mkdir -p /etc/haproxy
+            (umask 077; echo the-token-of-these-three-hosts >/etc/bolabaden/peers_token)
+            cat >/etc/bolabaden/watcher.yaml <<'END'
+            discovery: {ca_file: /etc/traefik/root.pem, docker: "unix:///run/docker.sock"}
+            traefik: {https_entrypoint: websecure, cert_resolver: letsencrypt}
+            haproxy: {socket: /run/admin.sock, master_socket: /run/master.sock}
+            templates:
+              - {input: "builtin:traefik-http", output: /etc/traefik/dynamic/outrider.yaml}
+              - {input: "builtin:haproxy-tcp", output: /etc/haproxy/tcp.cfg}
+            api: {listen: "%2$s:9180"}
+            peers: {token_file: peers_token}
+            state_dir: /var/lib/bolabaden/outrider
+            END
+            cat >/etc/bolabaden/services.yaml <<'END'
+            version: 1
+            nodes:
+              node1.example.org: {address: 10.8.0.1}
+              node2.example.org: {address: 10.8.0.2}
+              node3.example.org: {address: 10.8.0.3}
+            END
+            cp %1$s /etc/traefik/root.pem
+            setsid %3$s run >>/run/outrider.log 2>&1 </dev/null &
+            echo $! >/run/outrider.pid
+            """.formatted(hosts.internet().root(), node.address(), outrider()));
     }
 
     /** Returns the shell command that runs Outrider on a host. */

@@ -108,7 +108,7 @@ class TraefikInABridgeNetwork {
                         .hasSize(2)
                         .allSatisfy(
                                 hop -> assertThat(hop.path("reason").asText()).containsIgnoringCase("masquerad"));
-                assertThat(hosts.get(STRANGER, node, "wiki")).endsWith(" 200");
+                assertThat(hosts.get(STRANGER, node, "wiki")).matches("wiki sees " + STRANGER + " 200|(?s).* 418");
             });
             hosts.all().forEach(TraefikInABridgeNetwork::noStrangerGetsIn);
             assertThat(hosts.node(1).api("/api/v1/discovered").path("unserved").findValuesAsText("host"))

@@ -107,6 +107,14 @@ public abstract class Daemon {
         start();
     }
 
+    /** Starts a second process, which this object stands for from now on, and returns the first. */
+    final Process startBeside() {
+        Process old = process;
+        process = null;
+        start();
+        return old;
+    }
+
     public final boolean isRunning() {
         return process != null && process.isAlive();
     }

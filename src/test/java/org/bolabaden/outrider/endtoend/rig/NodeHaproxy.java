@@ -11,15 +11,15 @@ import java.util.Optional;
 public final class NodeHaproxy extends Daemon {
     /** HAProxy does not start without a listener, and the rendered file may have none. */
     private static final String OWN = """
-            global
-              # No test uses HAProxy's own HTTP client, whose authorities take most of a start to load.
-              httpclient.ssl.verify none
-            frontend own
-              mode http
-              timeout client 5s
-              bind 127.0.0.1:8404
-              http-request return status 204
-            """;
+        global
+          # No test uses HAProxy's own HTTP client, whose authorities take most of a start to load.
+          httpclient.ssl.verify none
+        frontend own
+          mode http
+          timeout client 5s
+          bind 127.0.0.1:8404
+          http-request return status 204
+        """;
 
     private Optional<Path> program = Optional.empty();
 
@@ -31,6 +31,30 @@ public final class NodeHaproxy extends Daemon {
     public NodeHaproxy program(Path other) {
         program = Optional.of(other);
         return this;
+    }
+
+    /**
+     * Replaces it as the installer does: a second one starts, the first gets its image's stop signal, and is killed after
+     * the grace period.
+     */
+    public void replace(Fleet fleet, Runnable gracePeriod) {
+        Process old = startBeside();
+        try {
+            await("both listen").atMost(Daemon.TIMEOUT).until(() -> listeners(fleet) == 2);
+            var _ = Commands.on(fleet, node().name(), List.of("kill", "-USR1", Long.toString(old.pid())));
+            await("the first stops listening").atMost(Daemon.TIMEOUT).until(() -> listeners(fleet) == 1);
+            gracePeriod.run();
+        } finally {
+            old.descendants().forEach(ProcessHandle::destroyForcibly);
+            old.destroyForcibly().onExit().join();
+        }
+    }
+
+    private long listeners(Fleet fleet) {
+        return Commands.on(fleet, node().name(), List.of("ss", "-Hltn", "src", "127.0.0.1:9444"))
+                .text()
+                .lines()
+                .count();
     }
 
     public Path rendered() {

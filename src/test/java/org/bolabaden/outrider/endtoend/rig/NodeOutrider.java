@@ -81,6 +81,14 @@ public final class NodeOutrider extends Daemon {
                 "[%s, {input: 'builtin:haproxy-tcp', output: %s}]".formatted(traefikTemplate(), haproxy.rendered()));
     }
 
+    /** It drives no HAProxy from its next start on, and so has the hop by headers. */
+    public NodeOutrider withoutHaproxy() {
+        Path output = node().isInstalled() ? Path.of("/etc/traefik/dynamic/bolabaden.yaml") : rendered();
+        drivesHaproxy = false;
+        return set("templates", "[{input: 'builtin:traefik-http', output: %s}]".formatted(output))
+                .unset("haproxy");
+    }
+
     /**
      * Another command than the build under test, such as an earlier release's; for the next start and for {@link #run}.
      */

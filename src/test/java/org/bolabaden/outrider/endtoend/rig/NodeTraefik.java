@@ -19,8 +19,8 @@ public final class NodeTraefik extends Daemon {
     public static final String TRUSTS_NODES = TRUSTS_PROXY + ", " + TRUSTS_HEADERS;
 
     private String line = ComposeServices.line("traefik");
-    private List<String> entryPoints =
-            List.of("web: {address: ':80'}", "websecure: {address: ':443', " + TRUSTS_HEADERS + "}");
+    private List<String> entryPoints = List.of(
+            "web: {address: ':80', " + TRUSTS_HEADERS + "}", "websecure: {address: ':443', " + TRUSTS_HEADERS + "}");
     private String settings = "api: {}";
 
     NodeTraefik(FleetNode node) {
@@ -74,13 +74,13 @@ public final class NodeTraefik extends Daemon {
         }
         Path file = node().write(
                         "traefik.yaml", """
-                global: {checkNewVersion: false, sendAnonymousUsage: false}
-                log: {level: WARN, noColor: true}
-                providers: {providersThrottleDuration: 200ms, file: {directory: %s, watch: true}}
-                entryPoints:
-                  %s
-                %s
-                """.formatted(node().dynamic(), String.join("\n  ", entryPoints), settings));
+                            global: {checkNewVersion: false, sendAnonymousUsage: false}
+                            log: {level: WARN, noColor: true}
+                            providers: {providersThrottleDuration: 200ms, file: {directory: %s, watch: true}}
+                            entryPoints:
+                              %s
+                            %s
+                            """.formatted(node().dynamic(), String.join("\n  ", entryPoints), settings));
         return List.of(program(line).toString(), "--configFile=" + file);
     }
 }

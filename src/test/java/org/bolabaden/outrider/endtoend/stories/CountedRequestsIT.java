@@ -99,12 +99,12 @@ class CountedRequestsIT {
         other.docker().run(Container.inHostNetwork("pad", Map.of("outrider.http", host("pad") + ":9403")));
         // Nothing listens at 9404, so that checks fail.
         addToRegistry("""
-                http:
-                  docs.example.org: {check: {path: /healthz}}
-                  blog.example.org: {backends: ["%1$s:9403", "%1$s:9404"]}
-                tcp:
-                  stream: {port: 7000, backends: ["%1$s:9403"]}
-                """.formatted(other.name()));
+            http:
+              docs.example.org: {check: {path: /healthz}}
+              blog.example.org: {backends: ["%1$s:9403", "%1$s:9404"]}
+            tcp:
+              stream: {port: 7000, backends: ["%1$s:9403"]}
+            """.formatted(other.name()));
     }
 
     private static void addToRegistry(String yaml) {
@@ -276,6 +276,7 @@ class CountedRequestsIT {
     void theCountGoesOnOverTheHopByHeadersARestartOfTraefikAndItsDeath() {
         load.close();
         long before = requests("news");
+        other.outrider().withoutHaproxy().restart();
         other.haproxy().kill();
         Reports.awaitHop(other, owner, "headers");
         fleet.client(Source.STRANGER).awaitStatus(200, other, Sites.url("news"));

@@ -8,6 +8,7 @@ import static org.bolabaden.outrider.endtoend.stories.OwnTraefiksIT.stranger;
 
 import org.bolabaden.outrider.endtoend.rig.AuthServer;
 import org.bolabaden.outrider.endtoend.rig.ClientRequest;
+import org.bolabaden.outrider.endtoend.rig.ClientResponse;
 import org.bolabaden.outrider.endtoend.rig.ProtectedSites;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
@@ -30,6 +31,7 @@ abstract class HeaderHopStories {
             """.formatted(AuthServer.BASIC_USER, AuthServer.STRICT));
         Sites.publish(alder, "mail", "tls: {}, middlewares: [password]");
         Sites.publish(alder, "notes", "tls: {}, middlewares: [session]");
+        birch.outrider().withoutHaproxy().restart();
         birch.haproxy().kill();
         Reports.awaitHop(birch, alder, "headers");
         Sites.awaitHeard(fleet, alder, birch);
@@ -40,6 +42,18 @@ abstract class HeaderHopStories {
     void aStrangerWhoIsRefusedAtTheOwnerIsRefusedAtTheOtherNode(String url) {
         ProtectedSites.assertProtectedAtTheOwner(fleet, alder, url);
         ProtectedSites.assertStrangerIsRefused(fleet, birch, url);
+    }
+
+    @Test
+    void theApplicationIsToldTheStrangersAddressWhateverHeClaims() {
+        Sites.publish(alder, "films");
+
+        ClientResponse response = stranger.awaitStatus(
+                200, birch, ClientRequest.of(Sites.url("films")).with("X-Forwarded-For", Source.LAN.address()));
+
+        assertThat(response.seen("x-forwarded-for"))
+                .isEqualTo(Source.STRANGER.address() + ", " + birch.privateAddress());
+        assertThat(response.seen("x-real-ip")).isEqualTo(Source.STRANGER.address());
     }
 
     @Test

@@ -241,6 +241,7 @@ class HeldRequestsIT {
         FleetNode birch = fleet.node(2);
         alder.docker().run("api", "traefik.http.routers.api.rule=Host(`shop.example.org`) && PathPrefix(`/api`)");
         start();
+        birch.outrider().withoutHaproxy().restart();
         birch.haproxy().kill();
         Reports.awaitHop(birch, alder, "headers");
 

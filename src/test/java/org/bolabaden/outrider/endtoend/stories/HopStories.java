@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.endtoend.stories;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.bolabaden.outrider.endtoend.stories.InstalledFleetIT.SHOP;
 import static org.bolabaden.outrider.endtoend.stories.InstalledFleetIT.alder;
 import static org.bolabaden.outrider.endtoend.stories.InstalledFleetIT.birch;
@@ -9,8 +10,9 @@ import static org.bolabaden.outrider.endtoend.stories.InstalledFleetIT.stranger;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.List;
-import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.bolabaden.outrider.endtoend.rig.ClientRequest;
 import org.bolabaden.outrider.endtoend.rig.ClientResponse;
@@ -21,6 +23,7 @@ import org.bolabaden.outrider.endtoend.rig.NamespaceSockets;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
+import org.bolabaden.outrider.endtoend.rig.SteadyClients;
 import org.junit.jupiter.api.Test;
 
 /** With the installer's defaults, birch answers for alder's containers as alder does. */
@@ -124,18 +127,42 @@ abstract class HopStories {
     }
 
     @Test
-    void withoutHaproxyTheApplicationStillGetsTheStrangersAddress() {
+    void withoutHaproxyNoRequestTakesAnotherWayAndStatusSaysSo() {
         birch.haproxy().kill();
-        Reports.awaitHop(birch, alder, "headers");
 
-        ClientResponse response =
-                stranger.awaitStatus(200, birch, ClientRequest.of(SHOP).with("X-Forwarded-For", Source.LAN.address()));
+        Reports.awaitHop(birch, alder, "none");
 
-        assertThat(Map.of("for", response.seen("x-forwarded-for"), "real", response.seen("x-real-ip")))
-                .isEqualTo(Map.of(
-                        "for",
-                        Source.STRANGER.address() + ", " + birch.privateAddress(),
-                        "real",
-                        Source.STRANGER.address()));
+        assertThat(stranger.ask(birch, SHOP).status()).isEqualTo(502);
+        assertThat(Reports.overview(birch).path("condition").asText()).isNotEqualTo("well");
+        assertThat(Reports.overview(birch).toString()).contains("HAProxy does not answer at 127.0.0.1:9444");
+    }
+
+    @Test
+    void requestsWaitForAKilledHaproxyThatStartsAgain() {
+        birch.haproxy().kill();
+        try (SteadyClients clients = new SteadyClients(fleet).at(birch, SHOP).at(birch, SHOP)) {
+            CompletableFuture<ClientResponse> post = CompletableFuture.supplyAsync(
+                    () -> stranger.ask(birch, ClientRequest.of(SHOP).by("POST")), Thread::startVirtualThread);
+            await().pollDelay(Duration.ofSeconds(1)).until(() -> !post.isDone());
+
+            birch.haproxy().start();
+
+            assertThat(post.join().seen("x-forwarded-for")).isEqualTo(Source.STRANGER.address());
+            clients.awaitRounds(5);
+            assertThat(clients.failures()).isEmpty();
+        }
+    }
+
+    @Test
+    void noRequestFailsWhileHaproxyIsReplaced() {
+        try (SteadyClients clients =
+                new SteadyClients(fleet).at(birch, SHOP).at(birch, SHOP).at(birch, SHOP)) {
+            clients.awaitRounds(5);
+
+            birch.haproxy().replace(fleet, () -> clients.awaitRounds(10));
+
+            clients.awaitRounds(5);
+            assertThat(clients.failures()).isEmpty();
+        }
     }
 }

@@ -250,6 +250,7 @@ class LongBusyCopies {
     @Test
     @Order(5)
     void aPeakIsSharedByHeaders() {
+        alder.outrider().withoutHaproxy().restart();
         alder.haproxy().stop();
         copies("plain");
         copies("far");

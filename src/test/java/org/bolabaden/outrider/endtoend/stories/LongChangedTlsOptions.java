@@ -56,17 +56,17 @@ class LongChangedTlsOptions {
                     .line("3.7")
                     .entryPoints(
                             "web: {address: ':80'}",
-                            "websecure: {address: ':443', asDefault: true, http: {tls: {}}, " + NodeTraefik.TRUSTS_PROXY
+                            "websecure: {address: ':443', asDefault: true, http: {tls: {}}, " + NodeTraefik.TRUSTS_NODES
                                     + "}");
             node.label("visitors", PassthroughSites.tlsOptions(fleet));
             node.label("modern", "tls: {options: {modern: {minVersion: VersionTLS13}}}");
             Sites.publish(node, "twin", MODERN);
         }
         alder.label("rival", """
-                tcp:
-                  routers: {rival: {rule: 'HostSNIRegexp(`^taken-`)', service: rival, tls: {passthrough: true}}}
-                  services: {rival: {loadBalancer: {servers: [{address: '127.0.0.1:9'}]}}}
-                """);
+            tcp:
+              routers: {rival: {rule: 'HostSNIRegexp(`^taken-`)', service: rival, tls: {passthrough: true}}}
+              services: {rival: {loadBalancer: {servers: [{address: '127.0.0.1:9'}]}}}
+            """);
         alder.serveContainers(8081);
         fleet.services("http: {taken-written.example.org: {backends: ['alder:8081']}}");
         Sites.publish(birch, "far", MODERN);

@@ -38,7 +38,10 @@ class LongDeadNodes {
             Reports.awaitClientsAddress(fleet, other, Sites.url("ledger"));
             runLedger(other);
             if (hop.equals("headers")) {
-                fleet.nodes().forEach(node -> node.haproxy().kill());
+                for (FleetNode node : fleet.nodes()) {
+                    node.outrider().withoutHaproxy().restart();
+                    node.haproxy().kill();
+                }
             }
             Reports.awaitHop(other, owner, hop);
             Reports.awaitHop(owner, other, hop);

@@ -111,7 +111,7 @@ class OwnTraefiksIT {
     @Order(2)
     class ProxyHop extends ProxyHopStories {}
 
-    /** It kills birch's HAProxy. */
+    /** It takes birch's HAProxy away. */
     @Nested
     @Order(3)
     class HeaderHop extends HeaderHopStories {}

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @GuardsOrWrites
 class PassThroughIT {
-    private static final String TRUSTS = ", " + NodeTraefik.TRUSTS_PROXY + "}";
+    private static final String TRUSTS = ", " + NodeTraefik.TRUSTS_NODES + "}";
 
     @TempDir
     static Path directory;
@@ -145,15 +145,15 @@ class PassThroughIT {
     @Test
     void routersWithoutASharedServerNameAreListedAsLocal() {
         cedar.label("kept", """
-                tcp:
-                  routers:
-                    ssh: {rule: 'HostSNI(`*`)', entryPoints: [web], service: store3}
-                    tenants: {rule: 'HostSNIRegexp(`^t[0-9]+[.]example[.]org$`)', tls: {}, service: store3}
-                    mine: {rule: 'HostSNI(`store.cedar.example.org`)', tls: {}, service: store3}
-                udp:
-                  routers: {resolver: {entryPoints: [dns], service: resolver}}
-                  services: {resolver: {loadBalancer: {servers: [{address: '127.0.0.1:5353'}]}}}
-                """);
+            tcp:
+              routers:
+                ssh: {rule: 'HostSNI(`*`)', entryPoints: [web], service: store3}
+                tenants: {rule: 'HostSNIRegexp(`^t[0-9]+[.]example[.]org$`)', tls: {}, service: store3}
+                mine: {rule: 'HostSNI(`store.cedar.example.org`)', tls: {}, service: store3}
+            udp:
+              routers: {resolver: {entryPoints: [dns], service: resolver}}
+              services: {resolver: {loadBalancer: {servers: [{address: '127.0.0.1:5353'}]}}}
+            """);
 
         eventually(() -> assertThat(Reports.discovered(cedar).path("at_home").findValuesAsText("router"))
                 .contains("ssh@file", "tenants@file", "mine@file", "resolver@file")
@@ -230,10 +230,10 @@ class PassThroughIT {
         PassthroughSites.publish(alder, "books", "", "tls: {}", "127.0.0.1:9102");
         PassthroughSites.awaitServed(fleet, cedar, "books", alder);
         birch.label("turns", """
-                http:
-                  middlewares: {turns: {headers: {customRequestHeaders: {X-Outrider-Copies: one-at-a-time}}}}
-                  routers: {turns: {rule: 'Host(`books.example.org`)', entryPoints: [web], service: noop@internal, middlewares: [turns]}}
-                """);
+            http:
+              middlewares: {turns: {headers: {customRequestHeaders: {X-Outrider-Copies: one-at-a-time}}}}
+              routers: {turns: {rule: 'Host(`books.example.org`)', entryPoints: [web], service: noop@internal, middlewares: [turns]}}
+            """);
         PassthroughSites.publish(birch, "books", "", "tls: {}", PassthroughSites.address(birch, "books", false));
         Reports.eventually(() ->
                 assertThat(PassthroughSites.entry(birch, "books").path("nodes")).hasSize(2));

@@ -33,10 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * When the PROXY hop cannot be used, birch says why, serves what is safe by headers, and lets no stranger past access
- * control.
- */
+/** When the PROXY hop cannot be used, birch says why and lets no stranger past access control. */
 @GuardsOrWrites
 @Tag("long")
 class ProxyHopFailuresIT {
@@ -64,9 +61,9 @@ class ProxyHopFailuresIT {
         fleet.client(Source.LAN).awaitStatus(200, other, Sites.url("nas"));
     }
 
-    private void assertServedByHeaders() {
-        Reports.awaitHop(other, owner, "headers");
-        fleet.client(Source.STRANGER).awaitStatus(200, other, OPEN);
+    private void assertAllIsRefused() {
+        Reports.awaitHop(other, owner, "none");
+        fleet.client(Source.STRANGER).awaitStatus(418, other, OPEN);
         for (String url : PROTECTED) {
             assertThat(fleet.client(Source.STRANGER).ask(other, url).status())
                     .as(url)
@@ -76,19 +73,6 @@ class ProxyHopFailuresIT {
 
     private String reason() {
         return Reports.hop(other, owner, "https").path("reason").asText();
-    }
-
-    @Test
-    void statusSaysThatHaproxyIsDeadAndTheHopReturnsWithIt() {
-        startWithTheHop();
-
-        other.haproxy().kill();
-
-        assertThat(Reports.awaitOutput(other, "status", "HAProxy does not answer at 127.0.0.1:9444"))
-                .contains("this node does not serve all sites of the other nodes");
-        assertServedByHeaders();
-        other.haproxy().start();
-        Reports.awaitClientsAddress(fleet, other, OPEN);
     }
 
     @Test
@@ -148,7 +132,7 @@ class ProxyHopFailuresIT {
             owner.traefik()
                     .entryPoints("web: {address: ':80'}", "websecure: {address: ':443', " + keys + "}")
                     .restart();
-            assertServedByHeaders();
+            assertAllIsRefused();
             strangers.awaitRounds(5);
 
             assertThat(strangers.stop())
@@ -156,5 +140,6 @@ class ProxyHopFailuresIT {
                     .isEmpty();
         }
         assertThat(reason()).contains("proxyProtocol");
+        Reports.awaitOutput(other, "status", "this node does not serve all sites of the other nodes");
     }
 }

@@ -32,7 +32,7 @@ class TraefikDirectoryIT {
             FleetNode birch = fleet.node(2);
             fleet.nodes()
                     .forEach(node -> node.traefik()
-                            .entryPoints("websecure: {address: ':443', " + NodeTraefik.TRUSTS_PROXY + "}"));
+                            .entryPoints("websecure: {address: ':443', " + NodeTraefik.TRUSTS_NODES + "}"));
             WatchKey deletions = alder.dynamic().register(watcher, ENTRY_DELETE);
             PassthroughSites.publish(birch, "store");
             fleet.start();

@@ -194,7 +194,10 @@ class HoldersInTroubleIT {
         sites.awaitServedBy(sites.up(ledger, birch));
         sites.up(ledger, alder);
 
-        sites.fleet.nodes().forEach(node -> node.haproxy().kill());
+        for (FleetNode node : sites.fleet.nodes()) {
+            node.outrider().withoutHaproxy().restart();
+            node.haproxy().kill();
+        }
 
         ledger.doors().forEach(door -> awaitCause(alder, "lasting_sessions", door.host(ledger)));
         Reports.eventually(() -> assertThatCode(

@@ -19,14 +19,11 @@ import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.discovery.routes.OwnerRouter;
 import org.bolabaden.outrider.fleet.discovery.routes.TestRoutes;
-import org.bolabaden.outrider.fleet.discovery.services.DiscoveredServicesMergeResult;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture;
-import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,16 +52,16 @@ class RequestRouterMatcherTest {
 
     @ParameterizedTest
     @CsvSource(textBlock = """
-            shop.example.org/,                   shop.example.org
-            https://SHOP.example.org:443/api/x,  shop.example.org_api
-            shop.example.org/api/old,            shop.example.org_api
-            shop.example.org/raw?v=1,            shop.example.org_raw
-            shop.example.org/raw,                shop.example.org
-            shop.example.org/admin/users,        shop-admin
-            blog.example.org/,                   wildcard.example.org
-            shop.example.org/dashboard,          is refused here: Host(`shop.example.org`) && PathPrefix(`/dashboard`) belongs to a router that another node keeps local only
-            shop.example.com/,                   nothing
-            """)
+        shop.example.org/,                   shop.example.org
+        https://SHOP.example.org:443/api/x,  shop.example.org_api
+        shop.example.org/api/old,            shop.example.org_api
+        shop.example.org/raw?v=1,            shop.example.org_raw
+        shop.example.org/raw,                shop.example.org
+        shop.example.org/admin/users,        shop-admin
+        blog.example.org/,                   wildcard.example.org
+        shop.example.org/dashboard,          is refused here: Host(`shop.example.org`) && PathPrefix(`/dashboard`) belongs to a router that another node keeps local only
+        shop.example.com/,                   nothing
+        """)
     void theHighestRouterWhoseRuleTakesTheRequestIsNamed(String asked, String named, @TempDir Path directory)
             throws Exception {
         Optional<RequestDestination> taker = new RequestRouterMatcher(
@@ -101,17 +98,16 @@ class RequestRouterMatcherTest {
             throws Exception {
         Files.writeString(directory.resolve("watcher.yaml"), "node: node1\ndiscovery: {}\n");
         Files.writeString(directory.resolve("services.yaml"), """
-                version: 1
-                nodes: {node1: {address: 10.8.0.1}, node2: {address: 10.8.0.2}}
-                http:
-                  shop-admin: {hosts: [shop.example.org], paths: [/admin], backends: ["node1:8081"]}
-                  "*.example.org": {backends: ["node2:8082"]}
-                """);
+            version: 1
+            nodes: {node1: {address: 10.8.0.1}, node2: {address: 10.8.0.2}}
+            http:
+              shop-admin: {hosts: [shop.example.org], paths: [/admin], backends: ["node1:8081"]}
+              "*.example.org": {backends: ["node2:8082"]}
+            """);
         ConfigurationDirectory configDirectory = new ConfigurationDirectory(directory, Map.of());
         NodeSettings settings = configDirectory.settings();
         return SharedServicesFixture.state(
                 new Configuration(settings, configDirectory.registry(settings), NOW),
-                new DiscoveredServicesMergeResult.Input(
-                        routesByNode, Map.of(), HopProbeSnapshot.NOTHING, "", AbsentNodes.ALL_ALIVE));
+                SharedServicesFixture.byHeaders(routesByNode, Map.of()));
     }
 }

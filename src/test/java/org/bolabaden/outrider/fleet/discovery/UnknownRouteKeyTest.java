@@ -11,12 +11,10 @@ import java.util.Map;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutesJson;
 import org.bolabaden.outrider.fleet.discovery.routes.TestRoutes;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredServicesMergeResult;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture;
-import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,12 +39,8 @@ class UnknownRouteKeyTest {
                 "{version: 1, nodes: {node1: {address: 10.8.0.1}, node2: {address: 10.8.0.2}}}");
         ConfigurationDirectory configDirectory = new ConfigurationDirectory(directory, Map.of());
         NodeSettings settings = configDirectory.settings();
-        DiscoveredServicesMergeResult.Input input = new DiscoveredServicesMergeResult.Input(
-                Map.of(TestRoutes.OTHER, NodeRoutesJson.read(reported).orElseThrow()),
-                Map.of(),
-                HopProbeSnapshot.NOTHING,
-                "",
-                AbsentNodes.ALL_ALIVE);
+        DiscoveredServicesMergeResult.Input input = SharedServicesFixture.byHeaders(
+                Map.of(TestRoutes.OTHER, NodeRoutesJson.read(reported).orElseThrow()), Map.of());
         return SharedServicesFixture.shared(settings, configDirectory.registry(settings), input, TestRoutes.NOW);
     }
 

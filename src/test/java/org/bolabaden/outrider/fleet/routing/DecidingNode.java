@@ -39,6 +39,9 @@ import org.bolabaden.outrider.support.json.JsonTrees;
 /** One of node1 and node2, which decides from what the test tells it. */
 final class DecidingNode {
 
+    private static final HopProbeSnapshot PROBED = TestRoutes.probed(
+            Map.of(TestRoutes.HERE, TestRoutes.at("10.8.0.1"), TestRoutes.OTHER, TestRoutes.at("10.8.0.2")));
+
     private final NodeName name;
     private final Path directory;
     private Configuration files;
@@ -154,7 +157,7 @@ final class DecidingNode {
                                 dead.isEmpty() ? Set.copyOf(heard.keySet()) : Set.of(),
                                 Set.of()))
                         .withExposures(part(LocalRoutingReport::exposure)),
-                new FleetRoutingInput.Connectivity(HopProbeSnapshot.NOTHING, NodeLinkReport.WHOLE, dead),
+                new FleetRoutingInput.Connectivity(PROBED, NodeLinkReport.WHOLE, dead),
                 PassthroughObservedState.NONE,
                 Drains.NONE,
                 now);

@@ -134,7 +134,8 @@ class GoneServicesTest {
 
         private TraefikConfig traefik() {
             return Configs.api(
-                    "[{name: websecure, address: ':443', proxyProtocol: {trustedIPs: [10.8.0.0/24]}}]",
+                    "[{name: websecure, address: ':443', proxyProtocol: {trustedIPs: [10.8.0.0/24]},"
+                            + " forwardedHeaders: {trustedIPs: [10.8.0.0/24]}}]",
                     lists("http", "{url: 'http://app:8080'}"),
                     lists("tcp", "{address: 'app:8080'}"));
         }

@@ -68,8 +68,7 @@ final class OccupiedPorts {
     }
 
     /**
-     * Returns true if the PROXY hop's port can be bound. If not, discovery reports the missing listener and keeps using
-     * the hop by headers.
+     * Returns true if the PROXY hop's port can be bound. If not, discovery reports the missing listener.
      */
     private static boolean canBindHop(TemplateModel model, Set<BindAddress> haproxyBinds, TrialPortBinder binder) {
         String desired = model.hop().bind().isEmpty()

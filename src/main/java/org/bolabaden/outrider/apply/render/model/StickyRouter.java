@@ -25,7 +25,7 @@ public record StickyRouter(int priority, String ownCookie, String to) {
 
     static StickyRouter of(
             HopConfig.Listener listener, Service service, DiscoveredRoute route, HopRouterSettings router) {
-        if (!isNeeded(route, router) || router.above().isEmpty()) {
+        if (!isNeeded(route, router) || !listener.leadsBack(router)) {
             return NONE;
         }
         // Until HAProxy has loaded the route's backend, a copy's node serves.

@@ -88,8 +88,7 @@ public record HopConfig(
      * @param nodes the addresses of all nodes, including this one
      * @param targets the entry points of other nodes that accept the PROXY protocol from this node
      * @param ownTargets those of this node, where it has a sticky or {@code one-at-a-time} container
-     * @param ownProven the schemes of those that a {@code one-at-a-time} container has, and to which HAProxy is seen to
-     *     lead
+     * @param ownProven the schemes of those to which HAProxy is seen to lead now
      */
     public record Listener(
             Endpoint bind,
@@ -117,7 +116,7 @@ public record HopConfig(
                     .toList();
         }
 
-        /** Returns true if the WebSockets for this node's own copy of a route can go through HAProxy. */
+        /** Returns true if the clients of this node's own copy of a route can go through HAProxy. */
         public boolean leadsBack(HopRouterSettings router) {
             return ownProven.contains(router.scheme()) && router.above().isPresent();
         }

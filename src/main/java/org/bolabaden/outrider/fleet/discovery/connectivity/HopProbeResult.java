@@ -14,14 +14,6 @@ import org.bolabaden.outrider.support.names.Endpoint;
 public record HopProbeResult(Endpoint address, boolean atEntryPoint, boolean asNode, boolean carries) {
 
     /**
-     * Returns the test result that is assumed for a node whose template writes no routers for connection tests.
-     * Requests then go to it without the PROXY protocol.
-     */
-    static HopProbeResult assumed(Endpoint address) {
-        return new HopProbeResult(address, true, true, false);
-    }
-
-    /**
      * Returns true if both connection test results are for the same address, and this one fails a part of the test that
      * the other passed.
      */

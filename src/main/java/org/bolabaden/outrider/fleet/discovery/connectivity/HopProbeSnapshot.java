@@ -14,8 +14,8 @@ import java.util.TreeMap;
  * @param resolved the addresses of the nodes that are given by name
  * @param results the result for each entry point that has answered
  * @param listener where HAProxy listened when {@code through} was found
- * @param through the entry points that this node's Traefik reaches through its HAProxy
- * @param faults why it does not reach other entry points that take the PROXY protocol; not kept on disk
+ * @param through the entry points that this node's Traefik was seen to reach through its HAProxy
+ * @param faults why it does not reach an entry point that takes the PROXY protocol now; not kept on disk
  */
 public record HopProbeSnapshot(
         String key,
@@ -34,7 +34,7 @@ public record HopProbeSnapshot(
         faults = Map.copyOf(faults);
     }
 
-    /** Returns a copy without the secret that Traefik sends to HAProxy, which turns the PROXY hop off on this node. */
+    /** Returns a copy without the secret that Traefik sends to HAProxy, so that this node forwards nothing. */
     public HopProbeSnapshot withoutKey() {
         return new HopProbeSnapshot("", resolved, results, listener, through, faults);
     }

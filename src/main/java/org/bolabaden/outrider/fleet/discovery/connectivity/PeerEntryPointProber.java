@@ -24,12 +24,11 @@ public final class PeerEntryPointProber {
      * The inputs of the connection test for one entry point. When they change, the test is repeated at once.
      *
      * @param address where the entry point is
-     * @param settings a text that changes with the entry point's reported settings; empty if the node has no routers
-     *     for tests
+     * @param settings a text that changes with the entry point's reported settings
      * @param wantsProxy whether both nodes are set up for the PROXY hop
      * @param quiet whether the node's Traefik logs nothing for a try
      */
-    public record Request(Endpoint address, Optional<String> settings, boolean wantsProxy, boolean quiet) {}
+    public record Request(Endpoint address, String settings, boolean wantsProxy, boolean quiet) {}
 
     private record Watched(Optional<Request> request, HopProbeSchedule schedule, boolean wasDown, Deadline due) {}
 
@@ -94,9 +93,6 @@ public final class PeerEntryPointProber {
     }
 
     private HopProbeSchedule tested(HopProbeSchedule schedule, Request request, boolean down) {
-        if (request.settings().isEmpty()) {
-            return HopProbeSchedule.of(Optional.of(HopProbeResult.assumed(request.address())));
-        }
         ProxyHopProbe probe =
                 new ProxyHopProbe(request.address(), reachability.rateLimiters().ofHost(request.address()));
         return schedule.after(down ? Optional.empty() : probe.ofEntryPoint(request.wantsProxy()), request.wantsProxy());

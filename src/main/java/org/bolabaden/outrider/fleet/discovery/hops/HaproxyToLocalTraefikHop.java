@@ -8,7 +8,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.HopConfig;
-import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.support.names.ClaimedHost;
@@ -17,7 +16,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
 /**
  * The PROXY hop from this node to its own Traefik, on which a new client of a sticky container gets the node's cookie.
  * The WebSockets of a {@code one-at-a-time} container take it too, so that HAProxy can end them. It is proven like the
- * hop to another node. A busy copy's clients come back by it, or by headers. Pure.
+ * hop to another node. A busy copy's clients come back by it, or by headers on a node without HAProxy. Pure.
  */
 public record HaproxyToLocalTraefikHop(HopChoices hops) {
 
@@ -25,32 +24,24 @@ public record HaproxyToLocalTraefikHop(HopChoices hops) {
      * Returns this node's entry points that have such a route, and are known to take the PROXY protocol from this node.
      */
     public List<HopConfig.Target> targets() {
-        return hops.targetsAmong(entryPointsOf(takesTurns().or(NodeRoute::sticky)));
+        return hops.targetsAmong(returning());
     }
 
-    /** Returns the schemes by which WebSockets can go through HAProxy and back. */
+    /** Returns the schemes by which a local copy's clients can go through HAProxy and back now. */
     public List<EntryPointScheme> proven() {
-        return forWebSockets()
-                .filter(hops::goesByProxy)
+        return returning()
+                .filter(own -> hops.whyNot(own).isEmpty() && hops.haproxyAnswers())
                 .map(NodeEntryPoint::scheme)
                 .toList();
     }
 
-    /**
-     * Returns this node's entry point as one more owner of a route, to be reached by the same kind of hop as the
-     * others. It is empty unless the applications at all of them are then told the client's address.
-     */
-    public Optional<HopConfig.Target> besideOwners(HopRouterSettings router) {
-        NodeEntryPoint own = new NodeEntryPoint(hops.self(), router.scheme());
-        if (router.hopKind() != HopRouterSettings.HopKind.HEADERS) {
-            return hops.targetsAmong(Stream.of(own)).stream().findFirst();
-        }
-        boolean trusted = Stream.concat(Stream.of(hops.self()), router.edges().keySet().stream())
-                .allMatch(node -> trustsHeaders(new NodeEntryPoint(node, router.scheme())));
-        return hops.edge(own)
-                .filter(_ -> trusted)
-                .flatMap(edge -> hops.address(own)
-                        .map(address -> new HopConfig.Target(own.node(), own.scheme(), edge, address)));
+    /** Returns this node's entry point as one more owner of a route; empty if the hop does not lead back to it now. */
+    public Optional<HopConfig.Target> besideOwners(EntryPointScheme scheme) {
+        NodeEntryPoint own = new NodeEntryPoint(hops.self(), scheme);
+        boolean works = hops.hasHaproxy()
+                ? hops.takesProxy(own) && hops.haproxyAnswers()
+                : hops.whyNot(own).isEmpty();
+        return works ? Optional.of(hops.target(own)) : Optional.empty();
     }
 
     /** Returns why this node is not set up to return held requests to that entry point with the client's address. */
@@ -59,7 +50,7 @@ public record HaproxyToLocalTraefikHop(HopChoices hops) {
         if (hops.own().isEmpty() || hops.address(own).isEmpty()) {
             return Optional.of("Outrider does not know the address of this node's Traefik; see 'outrider discovered'");
         }
-        return hops.wantsProxy(own) ? Optional.empty() : Optional.of(new HopUnavailableReasons(hops).whyNoProxy(own));
+        return new HopUnavailableReasons(hops).ofSettings(own);
     }
 
     /**
@@ -74,36 +65,14 @@ public record HaproxyToLocalTraefikHop(HopChoices hops) {
                 hops.nodes().ofAll(),
                 List.of(),
                 schemes.stream()
-                        .map(scheme -> new NodeEntryPoint(hops.self(), scheme))
-                        .map(own -> new HopConfig.Target(
-                                own.node(),
-                                own.scheme(),
-                                hops.edge(own).orElseThrow(),
-                                hops.address(own).orElseThrow()))
+                        .map(scheme -> hops.target(new NodeEntryPoint(hops.self(), scheme)))
                         .toList(),
                 List.of());
     }
 
-    private boolean trustsHeaders(NodeEntryPoint entryPoint) {
-        return trustsNodes(entryPoint)
-                && trustsNodes(hops.entered(entryPoint))
-                && hops.probeResult(entryPoint)
-                        .filter(result -> result.atEntryPoint() && result.asNode())
-                        .isPresent();
-    }
-
-    private boolean trustsNodes(NodeEntryPoint entryPoint) {
-        return hops.settingsOf(entryPoint)
-                .filter(settings -> hops.nodes().areAllIn(settings.trusted()))
-                .isPresent();
-    }
-
     /** Returns the entry points to test. */
     Stream<NodeEntryPoint> entryPoints() {
-        return Stream.concat(
-                        entryPointsOf(takesTurns().or(NodeRoute::sticky)),
-                        ownEntryPoints(hasCopy()).filter(own -> hops.wantsProxy(own) || trustsNodes(own)))
-                .distinct();
+        return ownEntryPoints(takesTurns().or(NodeRoute::sticky).or(hasCopy()));
     }
 
     private Predicate<NodeRoute> hasCopy() {
@@ -115,8 +84,9 @@ public record HaproxyToLocalTraefikHop(HopChoices hops) {
         return route -> elsewhere.contains(route.rule());
     }
 
-    Stream<NodeEntryPoint> forWebSockets() {
-        return entryPointsOf(takesTurns());
+    /** Returns the entry points of the sticky and the {@code one-at-a-time} containers. */
+    Stream<NodeEntryPoint> returning() {
+        return ownEntryPoints(takesTurns().or(NodeRoute::sticky));
     }
 
     /** The label of one copy counts for all. A node that is alone has no hop. */
@@ -129,10 +99,6 @@ public record HaproxyToLocalTraefikHop(HopChoices hops) {
         return route -> hops.routesByNode().size() > 1 && hosts.contains(route.host());
     }
 
-    private Stream<NodeEntryPoint> entryPointsOf(Predicate<NodeRoute> filter) {
-        return ownEntryPoints(filter).filter(hops::wantsProxy);
-    }
-
     private Stream<NodeEntryPoint> ownEntryPoints(Predicate<NodeRoute> filter) {
         return hops.own().stream()
                 .flatMap(routes -> routes.routes().stream())
@@ -140,6 +106,7 @@ public record HaproxyToLocalTraefikHop(HopChoices hops) {
                 .flatMap(route -> route.variants().keySet().stream())
                 .distinct()
                 .sorted()
-                .map(scheme -> new NodeEntryPoint(hops.self(), scheme));
+                .map(scheme -> new NodeEntryPoint(hops.self(), scheme))
+                .filter(own -> hops.edge(own).isPresent());
     }
 }

@@ -16,15 +16,15 @@ public final class HopChangeEvents {
     private HopChangeEvents() {}
 
     public static List<Event> between(List<HopToPeerEntryPoint> before, List<HopToPeerEntryPoint> after) {
-        Set<NodeEntryPoint> byProxy = before.stream()
-                .filter(hop -> hop.kind() == HopToPeerEntryPoint.Kind.PROXY)
+        Set<NodeEntryPoint> working = before.stream()
+                .filter(hop -> hop.kind() != HopToPeerEntryPoint.Kind.NONE)
                 .map(hop -> new NodeEntryPoint(hop.node(), hop.scheme()))
                 .collect(Collectors.toSet());
         return Stream.concat(
                         detours(before, after),
                         after.stream()
-                                .filter(hop -> byProxy.contains(new NodeEntryPoint(hop.node(), hop.scheme()))
-                                        != (hop.kind() == HopToPeerEntryPoint.Kind.PROXY))
+                                .filter(hop -> working.contains(new NodeEntryPoint(hop.node(), hop.scheme()))
+                                        != (hop.kind() != HopToPeerEntryPoint.Kind.NONE))
                                 .map(HopChangeEvents::event))
                 .toList();
     }
@@ -49,9 +49,8 @@ public final class HopChangeEvents {
 
     private static Event event(HopToPeerEntryPoint hop) {
         String requests = hop.scheme().word() + " requests for " + hop.node();
-        return hop.kind() == HopToPeerEntryPoint.Kind.PROXY
-                ? Event.info("hop_proven").reason(requests + " go through HAProxy, with the client's address")
-                : Event.warn("hop_lost")
-                        .reason(requests + " are forwarded without the client's address: " + hop.reason());
+        return hop.kind() != HopToPeerEntryPoint.Kind.NONE
+                ? Event.info("hop_proven").reason(requests + " are forwarded with the client's address")
+                : Event.warn("hop_lost").reason(requests + " fail: " + hop.reason());
     }
 }

@@ -27,7 +27,8 @@ import org.bolabaden.outrider.support.names.HostResolver;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides by which hop this node may reach each other node. Pure.
+ * Decides which other nodes this node may forward requests to. A node has one hop, which follows from its settings:
+ * the PROXY hop if it has a HAProxy, and else the hop by headers. Pure.
  *
  * @param routesByNode the routes of each node, without the peers whose edge is refused
  */
@@ -42,11 +43,6 @@ public record HopChoices(
             routesByNode.replaceAll((_, one) -> one.withoutRedirects());
         }
         return new HopChoices(self, routesByNode, NodeAddresses.of(settings, registry, probes.resolved()), probes);
-    }
-
-    /** Returns the choices by other results of the hop tests. */
-    public HopChoices with(HopProbeSnapshot other) {
-        return new HopChoices(self, routesByNode, nodes, other);
     }
 
     /** Returns these choices without the routes of named hosts, of which they are independent for any one route. */
@@ -81,12 +77,16 @@ public record HopChoices(
                 ownSecret(), ownSecret().isPresent() && all.size() == routesByNode.size() ? all : List.of(), byNode);
     }
 
-    /** Whether this node is set up to pass requests on by the PROXY hop. */
-    public boolean carries() {
+    /** Whether this node is set up for the PROXY hop, and so takes no other. */
+    public boolean hasHaproxy() {
         return own().flatMap(NodeRoutes::capabilities)
-                        .filter(TraefikCapabilities::carries)
-                        .isPresent()
-                && !probes.key().isEmpty();
+                .filter(TraefikCapabilities::carries)
+                .isPresent();
+    }
+
+    /** Whether this node's Traefik is seen to reach its HAProxy now. Only then may a local copy's clients take that way. */
+    public boolean haproxyAnswers() {
+        return !probes.faults().keySet().containsAll(probes.through());
     }
 
     /** The names of this node's entry points for clients. */
@@ -132,8 +132,8 @@ public record HopChoices(
 
     /**
      * Returns the entry point to which this node connects in order to reach another node's entry point
-     * {@code entryPoint}. That is {@code entryPoint} itself, unless a third node relays the requests. The kind of hop
-     * is chosen for the returned one.
+     * {@code entryPoint}. That is {@code entryPoint} itself, unless a third node relays the requests. The returned
+     * one is tested.
      */
     NodeEntryPoint entered(NodeEntryPoint entryPoint) {
         return detour(entryPoint.node())
@@ -151,8 +151,10 @@ public record HopChoices(
                 .orElse(TraefikCapabilities.OfEntryPoint.UNKNOWN);
     }
 
-    Optional<TraefikCapabilities.OfEntryPoint> settingsOf(NodeEntryPoint entryPoint) {
-        return routesOf(entryPoint).capabilitiesAt(entryPoint.scheme());
+    TraefikCapabilities.OfEntryPoint settingsOf(NodeEntryPoint entryPoint) {
+        return routesOf(entryPoint)
+                .capabilitiesAt(entryPoint.scheme())
+                .orElse(TraefikCapabilities.OfEntryPoint.UNKNOWN);
     }
 
     boolean hasRoutes(NodeName node, EntryPointScheme scheme) {
@@ -161,54 +163,42 @@ public record HopChoices(
                 .anyMatch(route -> route.variant(scheme).isPresent());
     }
 
-    /**
-     * Returns true if the hop to each entry point of the nodes was tested, and has passed all tests if it is a PROXY
-     * hop.
-     */
+    /** Returns true if the hop to each entry point that can be tested was, and HAProxy has those that it needs. */
     public boolean areTested() {
         return entryPoints()
-                .allMatch(entryPoint -> routesOf(entryPoint)
-                                .capabilities()
-                                .filter(TraefikCapabilities::provable)
-                                .isEmpty()
-                        || (probeResult(entryPoint).isPresent() && takesProxy(entryPoint) == goesByProxy(entryPoint)));
+                .filter(this::isProvable)
+                .allMatch(entryPoint -> probeResult(entryPoint).isPresent()
+                        && takesProxy(entryPoint) == probes.through().contains(entryPoint));
     }
 
-    public boolean goesByProxy(NodeEntryPoint entryPoint) {
-        return probes.through().contains(entryPoint) && takesProxy(entryPoint);
-    }
-
-    /** Returns the hop that this node uses to that entry point of another node. */
-    public HopToPeerEntryPoint to(NodeEntryPoint entryPoint) {
-        return goesByProxy(entryPoint)
-                ? new HopToPeerEntryPoint(
-                        entryPoint.node(),
-                        entryPoint.scheme(),
-                        HopToPeerEntryPoint.Kind.PROXY,
-                        "",
-                        false,
-                        detour(entryPoint.node()))
-                : new HopToPeerEntryPoint(
-                        entryPoint.node(),
-                        entryPoint.scheme(),
-                        HopToPeerEntryPoint.Kind.HEADERS,
-                        new HopUnavailableReasons(this).whyNoProxy(entered(entryPoint)),
-                        isBroken(entryPoint),
-                        detour(entryPoint.node()));
-    }
-
-    private boolean isBroken(NodeEntryPoint entryPoint) {
-        return takesProxy(entryPoint)
-                ? probes.faults().containsKey(entryPoint)
-                : wantsProxy(entryPoint)
-                        && masquerades(entryPoint)
-                        && hasRoutes(entryPoint.node(), entryPoint.scheme());
-    }
-
-    boolean masquerades(NodeEntryPoint entryPoint) {
-        return probeResult(entryPoint)
-                .filter(result -> result.atEntryPoint() && !result.asNode())
+    boolean isProvable(NodeEntryPoint entryPoint) {
+        return routesOf(entryPoint)
+                .capabilities()
+                .filter(TraefikCapabilities::provable)
                 .isPresent();
+    }
+
+    /**
+     * Returns why this node must not forward requests to that entry point, with the remedy; empty if it may. It still may
+     * while its HAProxy is down, so that a restart changes no router.
+     */
+    public Optional<String> whyNot(NodeEntryPoint entryPoint) {
+        return new HopUnavailableReasons(this).of(entryPoint);
+    }
+
+    /** Returns the state of the hop to that entry point of another node. */
+    public HopToPeerEntryPoint to(NodeEntryPoint entryPoint) {
+        Optional<String> fault =
+                whyNot(entryPoint).or(() -> Optional.ofNullable(probes.faults().get(entryPoint)));
+        HopToPeerEntryPoint.Kind kind =
+                hasHaproxy() ? HopToPeerEntryPoint.Kind.PROXY : HopToPeerEntryPoint.Kind.HEADERS;
+        return new HopToPeerEntryPoint(
+                entryPoint.node(),
+                entryPoint.scheme(),
+                fault.isPresent() ? HopToPeerEntryPoint.Kind.NONE : kind,
+                fault.orElse(""),
+                fault.isPresent() && hasRoutes(entryPoint.node(), entryPoint.scheme()),
+                detour(entryPoint.node()));
     }
 
     /** The entry points that take the PROXY protocol from this node, for HAProxy's file. */
@@ -217,14 +207,15 @@ public record HopChoices(
     }
 
     List<HopConfig.Target> targetsAmong(Stream<NodeEntryPoint> entryPoints) {
-        return entryPoints
-                .filter(this::takesProxy)
-                .map(entryPoint -> new HopConfig.Target(
-                        entryPoint.node(),
-                        entryPoint.scheme(),
-                        edge(entryPoint).orElseThrow(),
-                        probeResult(entryPoint).orElseThrow().address()))
-                .toList();
+        return entryPoints.filter(this::takesProxy).map(this::target).toList();
+    }
+
+    HopConfig.Target target(NodeEntryPoint entryPoint) {
+        return new HopConfig.Target(
+                entryPoint.node(),
+                entryPoint.scheme(),
+                edge(entryPoint).orElseThrow(),
+                address(entered(entryPoint)).orElseThrow());
     }
 
     boolean takesProxy(NodeEntryPoint entryPoint) {
@@ -238,11 +229,9 @@ public record HopChoices(
     }
 
     boolean areSetUpForProxy(NodeEntryPoint entryPoint) {
-        return carries()
-                && routesOf(entryPoint)
-                        .capabilitiesAt(entryPoint.scheme())
-                        .filter(there -> !there.proxyTrusted().isEmpty())
-                        .isPresent();
+        return hasHaproxy()
+                && !probes.key().isEmpty()
+                && !settingsOf(entryPoint).proxyTrusted().isEmpty();
     }
 
     /**

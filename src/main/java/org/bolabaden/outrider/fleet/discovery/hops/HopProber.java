@@ -24,7 +24,7 @@ import org.bolabaden.outrider.fleet.discovery.connectivity.PeerEntryPointProber;
 import org.bolabaden.outrider.fleet.discovery.connectivity.TraefikReachabilityMonitor;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.discovery.routes.PeerTraefikUrlValidator;
-import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiters;
+import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
 import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
@@ -54,15 +54,16 @@ final class HopProber implements AutoCloseable {
     // The fields below are used only by the worker's thread.
     private final String key;
     private final NodeNameResolver resolver;
-    private final TraefikProbeRateLimiters rateLimiters;
+    private final TraefikProbeRateLimiter rateLimiter;
     private final PeerEntryPointProber owners;
     // These two take a time that grows with the square of the number of nodes.
     private final MemoizedResult<Set<String>> hosts = new MemoizedResult<>();
     private final MemoizedResult<Requests> requests = new MemoizedResult<>();
-    private final MemoizedResult<HaproxyHopProber.Request> listenerRequest = new MemoizedResult<>();
+
     private HaproxyHopProber listener;
 
-    private record Requests(HopProbeTargets all, Map<NodeEntryPoint, PeerEntryPointProber.Request> ofOwners) {}
+    private record Requests(
+            Map<NodeEntryPoint, PeerEntryPointProber.Request> ofOwners, HaproxyHopProber.Request ofListener) {}
 
     /**
      * Restores the saved results of the connection tests to other nodes. Runs no test until it is started.
@@ -89,8 +90,8 @@ final class HopProber implements AutoCloseable {
         this.key = snapshot.key().isEmpty() ? keyInOutput.orElseGet(HopProber::newKey) : snapshot.key();
         this.resolver = new NodeNameResolver(snapshot.resolved());
         this.owners = new PeerEntryPointProber(snapshot.results(), reachability);
-        this.rateLimiters = reachability.rateLimiters();
-        this.listener = new HaproxyHopProber(snapshot.through(), rateLimiters);
+        this.rateLimiter = reachability.rateLimiters().own();
+        this.listener = new HaproxyHopProber(snapshot.through(), rateLimiter);
         this.worker = new PeriodicWorker(
                 "discovery-hops",
                 MAX_ITERATION,
@@ -126,27 +127,27 @@ final class HopProber implements AutoCloseable {
                 () -> PeerTraefikUrlValidator.names(config.settings(), config.registry(), routesByNode)));
         publish(new HopProbeSnapshot(
                 key, resolved, snapshot.results(), snapshot.listener(), snapshot.through(), snapshot.faults()));
-        Requests current = requests.of(List.of(config, routesByNode, snapshot), () -> {
+        Endpoint bind = settings.get().hopBind();
+        Supplier<Requests> current = () -> requests.of(List.of(config, routesByNode, snapshot), () -> {
             HopProbeTargets all =
                     new HopProbeTargets(HopChoices.of(config.settings(), config.registry(), routesByNode, snapshot));
-            return new Requests(all, all.ownerRequests());
+            return new Requests(all.ownerRequests(), all.listenerRequest(bind));
         });
-        Map<NodeEntryPoint, HopProbeResult> results = owners.run(current.ofOwners());
-        Endpoint bind = settings.get().hopBind();
+        Map<NodeEntryPoint, HopProbeResult> results = owners.run(current.get().ofOwners());
         if (!bind.toString().equals(snapshot.listener())) {
-            listener = new HaproxyHopProber(Set.of(), rateLimiters);
+            listener = new HaproxyHopProber(Set.of(), rateLimiter);
         }
-        listener.run(listenerRequest.of(
-                List.of(current, bind, results), () -> current.all().listenerRequest(bind, results)));
         publish(new HopProbeSnapshot(key, resolved, results, bind.toString(), listener.through(), listener.faults()));
-        // An event tells of a HAProxy that has ended, if its socket is known.
-        if (owners.allPass()
-                && listener.answers()
-                && (snapshot.through().isEmpty()
-                        || config.settings().haproxy().socket().isPresent())) {
-            worker.mayRest(Collections.min(List.of(owners.pause(), listener.pause())));
+        listener.run(current.get().ofListener());
+        publish(new HopProbeSnapshot(key, resolved, results, bind.toString(), listener.through(), listener.faults()));
+        // An event tells of a HAProxy that has ended.
+        if (owners.allPass() && listener.retryPause().isEmpty()) {
+            worker.mayRest(owners.pause());
         }
-        return Collections.min(List.of(TimerCoalescer.pause(INTERVAL), owners.pause(), listener.pause()));
+        return Collections.min(List.of(
+                TimerCoalescer.pause(INTERVAL),
+                owners.pause(),
+                listener.retryPause().orElse(MAX_ITERATION)));
     }
 
     private void publish(HopProbeSnapshot next) {

@@ -8,9 +8,8 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 /**
  * How this node passes requests on to one entry point of another node.
  *
- * @param reason why the PROXY hop is not used, with the remedy; empty if it is
- * @param broken whether both nodes are set up for the PROXY hop, and this node's proxies or a masquerade keep it from
- *     working
+ * @param reason why the hop does not work, with the remedy; empty if it does
+ * @param broken whether it does not work, and the entry point has routes
  * @param detour the node by way of which the requests go, since this node has no direct link
  */
 public record HopToPeerEntryPoint(
@@ -24,7 +23,9 @@ public record HopToPeerEntryPoint(
          * The hop by headers. The owner sees this node's address in place of the client's, so it is only for routes
          * whose access control is known to work despite that.
          */
-        HEADERS;
+        HEADERS,
+        /** This node's hop does not work for the entry point. */
+        NONE;
 
         public String word() {
             return name().toLowerCase(Locale.ROOT);

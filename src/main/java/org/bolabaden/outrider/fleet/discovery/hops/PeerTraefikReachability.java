@@ -67,8 +67,8 @@ public record PeerTraefikReachability(
     }
 
     /**
-     * Returns true if requests can switch from the node's old name or address to this one: it has been tested, and
-     * works through HAProxy if the requests are to go through HAProxy.
+     * Returns true if requests can switch from the node's old name or address to this one: it was seen to get
+     * the client's address.
      */
     boolean canReplace(PeerTraefikReachability old) {
         return !addresses.isEmpty()
@@ -80,7 +80,7 @@ public record PeerTraefikReachability(
 
     private boolean isReady(NodeEntryPoint entryPoint, boolean byHaproxy) {
         return Optional.ofNullable(results.get(entryPoint))
-                .filter(result -> !byHaproxy || !result.carries() || through.contains(entryPoint))
+                .filter(result -> byHaproxy ? result.carries() && through.contains(entryPoint) : result.asNode())
                 .isPresent();
     }
 

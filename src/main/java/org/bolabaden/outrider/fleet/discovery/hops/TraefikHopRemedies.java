@@ -7,7 +7,6 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.discovery.localroutes.HopSensitiveSettings;
-import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
 
 /**
  * Finds the settings of this node's Traefik that will fail for clients who come through another node, by either hop,
@@ -74,9 +73,7 @@ public record TraefikHopRemedies(HopSensitiveSettings settings, boolean tlsChall
                 .flatMap(entryPoint -> {
                     List<String> refused = new ArrayList<>(
                             hops.ownSettings(entryPoint.scheme()).refusedCharacters());
-                    refused.removeAll(hops.settingsOf(entryPoint)
-                            .map(TraefikCapabilities.OfEntryPoint::refusedCharacters)
-                            .orElse(refused.stream().toList()));
+                    refused.removeAll(hops.settingsOf(entryPoint).refusedCharacters());
                     return refused.stream()
                             .limit(1)
                             .map(any -> "this node refuses encoded characters in paths that " + entryPoint.node()

@@ -8,9 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements;
@@ -43,7 +41,6 @@ final class RouterHopConditions {
     private final Map<String, Judged> byName = new LinkedHashMap<>();
     private final Map<String, List<Router>> byHost = new HashMap<>();
     private final List<Router> wildcards = new ArrayList<>();
-    private final List<EntryPoint> rivals;
 
     private record Judged(List<RouterChain> chains, HeaderHopRequirements requirements) {}
 
@@ -67,9 +64,6 @@ final class RouterHopConditions {
                                             .add(router)),
                             () -> wildcards.add(router));
         }
-        this.rivals = config.entryPoints().values().stream()
-                .filter(other -> isRival(other, working))
-                .toList();
     }
 
     private boolean works(Router router) {
@@ -87,22 +81,6 @@ final class RouterHopConditions {
         return works(router)
                 && isAt(router, entryPoint)
                 && router.priority() < entryPoint.redirectPriority().orElse(Long.MIN_VALUE);
-    }
-
-    /**
-     * Returns true if it matters that forwarded requests could reach the entry point {@code other} instead of the one
-     * for clients: it has the same port, or has routers that the clients' entry point lacks.
-     */
-    private boolean isRival(EntryPoint other, List<Router> working) {
-        Set<String> here = working.stream()
-                .filter(router -> isAt(router, entryPoint))
-                .map(Router::shortName)
-                .collect(Collectors.toSet());
-        return !other.udp()
-                && !other.name().equals(entryPoint.name())
-                && (other.port() == entryPoint.port()
-                        || working.stream()
-                                .anyMatch(router -> isAt(router, other) && !here.contains(router.shortName())));
     }
 
     private static boolean isAt(Router router, EntryPoint entryPoint) {
@@ -189,8 +167,7 @@ final class RouterHopConditions {
                     ? Math.max(highest, other.priority())
                     : highest;
         }
-        return new OwnerRouter(
-                router.priority(), highest, tlsOptions(router), requirements.withExactEntryPoint(differsAtRival(host)));
+        return new OwnerRouter(router.priority(), highest, tlsOptions(router), requirements);
     }
 
     /**
@@ -223,19 +200,6 @@ final class RouterHopConditions {
                         HeaderHopRequirements.Level.ADDRESS,
                         "the router " + other.shortName() + " has an IP allowlist and is local only",
                         true));
-    }
-
-    private boolean differsAtRival(String host) {
-        return rivals.stream()
-                .anyMatch(rival -> !rival.middlewares().equals(entryPoint.middlewares())
-                        || !namesAt(rival, host).equals(namesAt(entryPoint, host)));
-    }
-
-    private Set<String> namesAt(EntryPoint entryPoint, String host) {
-        return mayTake(host)
-                .filter(router -> isAt(router, entryPoint))
-                .map(Router::shortName)
-                .collect(Collectors.toSet());
     }
 
     private Stream<Router> mayTake(String host) {

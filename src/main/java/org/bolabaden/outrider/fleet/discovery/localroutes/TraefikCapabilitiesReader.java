@@ -57,9 +57,7 @@ public final class TraefikCapabilitiesReader {
         return new TraefikCapabilities(
                         provable,
                         version.filter(release -> release.isAtLeast(QUIET)).isPresent(),
-                        provable
-                                && haproxyFile(settings).isPresent()
-                                && entryPoints.values().stream().allMatch(TraefikCapabilitiesReader::knowsItsClients),
+                        provable && haproxyFile(settings).isPresent(),
                         wildcards,
                         config.tlsOptions().values().stream()
                                 .filter(options ->
@@ -80,15 +78,6 @@ public final class TraefikCapabilitiesReader {
                 .findFirst();
     }
 
-    /**
-     * Returns true if no client can forge the last address in X-Forwarded-For at this entry point. HAProxy passes that
-     * address on as the client's.
-     */
-    private static boolean knowsItsClients(EntryPoint entryPoint) {
-        return !entryPoint.notAppendXForwardedFor()
-                && !entryPoint.proxyProtocol().insecure();
-    }
-
     private static TraefikCapabilities.OfEntryPoint settingsOf(EntryPoint entryPoint, List<String> accessControl) {
         TraefikConfigTree encoded = entryPoint.encodedCharacters();
         return new TraefikCapabilities.OfEntryPoint(
@@ -98,7 +87,9 @@ public final class TraefikCapabilitiesReader {
                 ENCODED_CHARACTERS.stream()
                         .filter(key -> encoded.exists() && !encoded.at(key).exists())
                         .toList(),
-                entryPoint.tlsOptions().orElse(""));
+                entryPoint.tlsOptions().orElse(""),
+                entryPoint.notAppendXForwardedFor()
+                        || entryPoint.proxyProtocol().insecure());
     }
 
     /** Returns the address ranges that an entry point trusts. */

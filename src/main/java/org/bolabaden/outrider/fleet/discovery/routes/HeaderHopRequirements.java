@@ -14,23 +14,16 @@ import org.bolabaden.outrider.config.registry.routes.ClientIpRequirements;
  *     node applies too
  * @param repeated fingerprints of the entry point's middlewares that Outrider does not understand; the forwarding
  *     node's entry point must have the same
- * @param exactEntryPoint true if the owner has another entry point that serves the host differently, so that a test
- *     connection must show that requests arrive at the one for clients
  * @param cause the part of Traefik's configuration that causes these conditions, for the user; empty if there is none
  * @param certain true if strangers would certainly, and not just perhaps, pass the access control under a node's
  *     address
  */
 public record HeaderHopRequirements(
-        Level level,
-        List<String> allowed,
-        List<String> repeated,
-        boolean exactEntryPoint,
-        String cause,
-        boolean certain) {
+        Level level, List<String> allowed, List<String> repeated, String cause, boolean certain) {
 
     /** No conditions for the hop: the route answers alike whatever the client's address is. */
     public static final HeaderHopRequirements NONE =
-            new HeaderHopRequirements(Level.NOTHING, List.of(), List.of(), false, "", false);
+            new HeaderHopRequirements(Level.NOTHING, List.of(), List.of(), "", false);
 
     public HeaderHopRequirements {
         allowed = List.copyOf(allowed);
@@ -42,8 +35,7 @@ public record HeaderHopRequirements(
         /** The route ignores the client's address, or has only an address list that the forwarding node can apply. */
         NOTHING,
         /**
-         * The route reads the address from X-Forwarded-For. So the owner must trust the first node, and that node must
-         * trust no more proxies than the owner does.
+         * The route reads the address from X-Forwarded-For, which the owner believes only from a node's address.
          */
         FORWARDED,
         /**
@@ -59,7 +51,7 @@ public record HeaderHopRequirements(
     }
 
     public static HeaderHopRequirements of(Level level, String cause, boolean certain) {
-        return new HeaderHopRequirements(level, List.of(), List.of(), false, cause, certain);
+        return new HeaderHopRequirements(level, List.of(), List.of(), cause, certain);
     }
 
     /**
@@ -67,7 +59,7 @@ public record HeaderHopRequirements(
      * middlewares that Outrider does not understand.
      */
     public static HeaderHopRequirements repeating(String fingerprint, String cause) {
-        return new HeaderHopRequirements(Level.NOTHING, List.of(), List.of(fingerprint), false, cause, false);
+        return new HeaderHopRequirements(Level.NOTHING, List.of(), List.of(fingerprint), cause, false);
     }
 
     /**
@@ -87,17 +79,12 @@ public record HeaderHopRequirements(
                 Stream.concat(repeated.stream(), other.repeated.stream())
                         .distinct()
                         .toList(),
-                exactEntryPoint || other.exactEntryPoint,
                 causes,
                 certain || other.certain);
     }
 
     public HeaderHopRequirements allowing(List<String> ranges) {
-        return new HeaderHopRequirements(level, ranges, repeated, exactEntryPoint, cause, certain);
-    }
-
-    public HeaderHopRequirements withExactEntryPoint(boolean needed) {
-        return new HeaderHopRequirements(level, allowed, repeated, needed, cause, certain);
+        return new HeaderHopRequirements(level, ranges, repeated, cause, certain);
     }
 
     /** Returns true if no node may pass the route on by headers. */

@@ -73,6 +73,11 @@ public record NodeAddresses(Map<NodeName, List<InetAddress>> peers, List<InetAdd
                 .allMatch(node -> !node.isEmpty() && node.stream().allMatch(one -> AddressRange.areWith(one, ranges)));
     }
 
+    /** Returns true if this node's addresses are known to be in these ranges. */
+    public boolean isOwnIn(List<String> ranges) {
+        return !own.isEmpty() && own.stream().allMatch(one -> AddressRange.areWith(one, ranges));
+    }
+
     /** Returns the other nodes' addresses as text. An address that this node has too is left out. */
     public List<String> ofPeers() {
         return texts(peers.values().stream().flatMap(List::stream).filter(one -> !own.contains(one)));

@@ -81,7 +81,9 @@ public record RouteJson(
                     Optional.of(router.highest()).filter(highest -> highest != router.priority()),
                     router.tlsOptions(),
                     said.map(some -> word(some.level())),
-                    said.map(HeaderHopRequirements::exactEntryPoint),
+                    // By this a peer of 0.8.0 sends requests only to the entry point for clients, as later ones always
+                    // do.
+                    Optional.of(true),
                     said.map(HeaderHopRequirements::cause),
                     said.map(HeaderHopRequirements::certain),
                     needs.allowed(),
@@ -104,7 +106,6 @@ public record RouteJson(
                             level().orElse(Level.UNKNOWN),
                             allowed,
                             repeated,
-                            door.orElse(false),
                             PrintableText.line(cause.orElse(""), MAX_CAUSE),
                             certain.orElse(false)));
         }

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
  *
  * @param provable whether Outrider writes the routers with which other nodes test their connections to that Traefik
  * @param quiet whether that Traefik logs nothing for such a test, so that it can be repeated often
- * @param carries whether the node can pass requests on by the PROXY hop
+ * @param carries whether the node has a HAProxy, and so passes requests on by the PROXY hop
  * @param wildcards the routers that take hosts which they do not name, such as a catch-all
  * @param tlsOptions the names of the TLS options that its files define and that ask for no client certificate
  * @param entryPoints the entry points for clients
@@ -100,16 +100,19 @@ public record TraefikCapabilities(
      * @param refusedCharacters the keys of {@code encodedCharacters} that it has switched off
      * @param tlsOptions the name of the TLS options that it gives to routers without their own; empty if it gives them
      *     no TLS
+     * @param hidesClients whether the last address in its X-Forwarded-For may be another than the client's
      */
     public record OfEntryPoint(
             List<String> trusted,
             List<String> proxyTrusted,
             List<String> accessControl,
             List<String> refusedCharacters,
-            String tlsOptions) {
+            String tlsOptions,
+            boolean hidesClients) {
 
         /** The settings that are assumed for an unknown entry point. */
-        public static final OfEntryPoint UNKNOWN = new OfEntryPoint(List.of(), List.of(), List.of(), List.of(), "");
+        public static final OfEntryPoint UNKNOWN =
+                new OfEntryPoint(List.of(), List.of(), List.of(), List.of(), "", false);
 
         public OfEntryPoint {
             trusted = List.copyOf(trusted);

@@ -109,7 +109,8 @@ record TraefikCapabilitiesJson(
             List<String> trusted,
             List<String> proxyTrusted,
             List<String> guards,
-            List<String> refusedCharacters)
+            List<String> refusedCharacters,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean hidesClients)
             implements JsonRecord {
         static Optional<EntryPoint> of(TraefikCapabilities all, EntryPointScheme scheme) {
             return Optional.ofNullable(all.entryPoints().get(scheme))
@@ -118,7 +119,8 @@ record TraefikCapabilitiesJson(
                             one.trusted(),
                             one.proxyTrusted(),
                             one.accessControl(),
-                            one.refusedCharacters()));
+                            one.refusedCharacters(),
+                            one.hidesClients()));
         }
 
         TraefikCapabilities.OfEntryPoint toEntryPoint() {
@@ -127,7 +129,8 @@ record TraefikCapabilitiesJson(
                     ranges(proxyTrusted),
                     names(guards),
                     names(refusedCharacters),
-                    NodeRouteValidator.isName(tlsOptions) ? tlsOptions : "");
+                    NodeRouteValidator.isName(tlsOptions) ? tlsOptions : "",
+                    hidesClients);
         }
     }
 

@@ -24,10 +24,7 @@ import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
 
 /**
- * Decides for one route at one entry point which owners this node may pass its requests on to, and by which hop. Pure.
- *
- * <p>A route uses the same kind of hop for all its owners. The PROXY hop is preferred. The hop by headers is used only
- * if it reaches the same owners and at least one more.
+ * Decides for one route at one entry point which owners this node may pass its requests on to. Pure.
  */
 record RouteHopPlanner(
         HopChoices hops,
@@ -41,13 +38,7 @@ record RouteHopPlanner(
      * node has no container and may reach no owner.
      */
     Optional<HopRouterSettings> variant() {
-        List<NodeName> proxy = others().filter(node ->
-                        hops.goesByProxy(entryPoint(node)) && barred(node).isEmpty())
-                .toList();
-        List<NodeName> headers =
-                others().filter(node -> whyNotByHeaders(node).isEmpty()).toList();
-        boolean byProxy = !proxy.isEmpty() && (proxy.containsAll(headers) || !headers.containsAll(proxy));
-        List<NodeName> reached = byProxy ? proxy : headers;
+        List<NodeName> reached = others().filter(node -> whyNot(node).isEmpty()).toList();
         RouterPriorities priorities = priorities();
         OptionalInt above = priorities.above(route.asCopy(hops.self()));
         int below = priorities.below(route);
@@ -67,7 +58,7 @@ record RouteHopPlanner(
                         first.requirements().clientIp(),
                         priorities.guard(route).map(guard -> guard.without(others)),
                         edges(reached),
-                        !byProxy
+                        !hops.hasHaproxy() || reached.isEmpty()
                                 ? HopRouterSettings.HopKind.HEADERS
                                 : isPool() ? HopRouterSettings.HopKind.PROXY_POOL : HopRouterSettings.HopKind.PROXY,
                         patterns.withheld(ranked)));
@@ -81,8 +72,7 @@ record RouteHopPlanner(
         if (route.isGone() || route.apart().containsKey(hops.self())) {
             return Optional.empty();
         }
-        return others().flatMap(
-                        node -> whyNotByHeaders(node).map(why -> new RefusedPeerRoute(closed(), node, why)).stream())
+        return others().flatMap(node -> whyNot(node).map(why -> new RefusedPeerRoute(closed(), node, why)).stream())
                 .findFirst();
     }
 
@@ -108,32 +98,25 @@ record RouteHopPlanner(
         return Optional.ofNullable(route.owners().get(node)).flatMap(route -> route.variant(scheme));
     }
 
-    private Optional<String> whyNotByHeaders(NodeName node) {
-        HopUnavailableReasons reasons = new HopUnavailableReasons(hops);
-        return barred(node)
-                .or(() -> route.route().host().isPattern()
-                        ? Optional.of(reasons.ofPattern(entryPoint(node)))
-                        : reasons.whyNotByHeaders(
-                                entryPoint(node),
-                                ownerRouter(node).orElseThrow().requirements()));
-    }
-
-    /** Why neither hop may be used for that owner, with the remedy. */
-    private Optional<String> barred(NodeName node) {
-        return unknown(node)
-                .or(() -> hops.detour(node)
-                        .filter(route.apart()::containsKey)
-                        .map(via -> "there is no direct link to " + node + ", and " + via
-                                + " (the relay node) has another application under this name;"
-                                + " remove that application, or fix the link"));
-    }
-
-    /** Returns the parts of the node's route that this release does not know, with the remedy. */
-    private Optional<String> unknown(NodeName node) {
-        return ownerRouter(node)
-                .map(OwnerRouter::requirements)
-                .filter(requirements -> requirements.level() == HeaderHopRequirements.Level.UNKNOWN)
-                .map(HeaderHopRequirements::cause);
+    /** Returns why this node must not forward the route's requests to that owner, with the remedy. */
+    private Optional<String> whyNot(NodeName node) {
+        HeaderHopRequirements requirements = ownerRouter(node).orElseThrow().requirements();
+        if (requirements.level() == HeaderHopRequirements.Level.UNKNOWN) {
+            return Optional.of(requirements.cause());
+        }
+        return hops.detour(node)
+                .filter(route.apart()::containsKey)
+                .map(via -> "there is no direct link to " + node + ", and " + via
+                        + " (the relay node) has another application under this name;"
+                        + " remove that application, or fix the link")
+                .or(() -> hops.whyNot(entryPoint(node)))
+                .or(() -> hops.hasHaproxy()
+                        ? Optional.empty()
+                        : new HopUnavailableReasons(hops)
+                                .ofRoute(
+                                        entryPoint(node),
+                                        requirements,
+                                        route.route().host().isPattern()));
     }
 
     private Map<NodeName, URI> edges(List<NodeName> reached) {

@@ -61,6 +61,6 @@ record SpilloverRoutes(HopChoices hops, Map<String, RouteContainer> containers) 
                 .filter(_ -> router.above().isPresent() && !router.edges().isEmpty())
                 .filter(ownerRouter -> router.hopKind() != HopRouterSettings.HopKind.HEADERS
                         || ownerRouter.requirements().level() == HeaderHopRequirements.Level.NOTHING)
-                .flatMap(_ -> new HaproxyToLocalTraefikHop(hops).besideOwners(router));
+                .flatMap(_ -> new HaproxyToLocalTraefikHop(hops).besideOwners(router.scheme()));
     }
 }

@@ -86,7 +86,7 @@ public final class DiscoveredRoutesJson {
      *
      * @param scheme {@code https} or {@code http}
      * @param way {@code proxy}: with the client's address; {@code headers}: with this node's
-     * @param reason why it is not {@code proxy}, with the remedy; else empty
+     * @param reason why the hop does not work, with the remedy; else empty
      * @param detour the node through which the requests go, if this node has no direct link
      */
     public record Hop(String node, String scheme, String way, String reason, Optional<String> detour) {}

@@ -103,8 +103,8 @@ class TraefikReachabilityMonitorTest {
     @Test
     void aHopIsNotTestedWhileItsEdgeIsDownAndAtOnceWhenItIsBack() throws IOException {
         NodeEntryPoint entryPoint = new NodeEntryPoint(new NodeName("far"), EntryPointScheme.HTTPS);
-        Map<NodeEntryPoint, PeerEntryPointProber.Request> desired = Map.of(
-                entryPoint, new PeerEntryPointProber.Request(edge.address, Optional.of("settings"), false, true));
+        Map<NodeEntryPoint, PeerEntryPointProber.Request> desired =
+                Map.of(entryPoint, new PeerEntryPointProber.Request(edge.address, "settings", false, true));
         PeerEntryPointProber hops = new PeerEntryPointProber(Map.of(), edges);
         TraefikReachabilityListener link = (_, _) -> OFTEN;
         edges.connectTo(link, Set.of(edge.address));

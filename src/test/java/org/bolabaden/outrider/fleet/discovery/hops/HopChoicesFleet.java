@@ -51,8 +51,13 @@ public final class HopChoicesFleet {
     }
 
     /** An entry point that believes X-Forwarded-For from these ranges. */
-    static TraefikCapabilities.OfEntryPoint believing(String... ranges) {
-        return new TraefikCapabilities.OfEntryPoint(List.of(ranges), List.of(), List.of(), List.of(), "");
+    public static TraefikCapabilities.OfEntryPoint believing(String... ranges) {
+        return new TraefikCapabilities.OfEntryPoint(List.of(ranges), List.of(), List.of(), List.of(), "", false);
+    }
+
+    /** From now on node1 has no HAProxy, and that entry point for HTTPS. */
+    public void lacksHaproxy(TraefikCapabilities.OfEntryPoint entryPoint, NodeRoute... routes) {
+        routesByNode.put(node(1), telling(at("10.8.0.1", routes), false, entryPoint));
     }
 
     /** The node has a HAProxy, that entry point for HTTPS, and these routes. */
@@ -78,7 +83,7 @@ public final class HopChoicesFleet {
     /**
      * The node's address leads to its entry point for clients, which sees node1's address and takes no PROXY header.
      */
-    void reaches(int node) {
+    public void reaches(int node) {
         proven(node, true, true, false);
     }
 
@@ -86,6 +91,10 @@ public final class HopChoicesFleet {
     public void reachesByProxy(int node) {
         proven(node, true, true, true);
         through.add(https(node));
+    }
+
+    public void losesHaproxy() {
+        through.forEach(entryPoint -> faults.put(entryPoint, "HAProxy does not answer"));
     }
 
     /** The node's entry point for clients sees a gateway's address in place of node1's. */

@@ -8,7 +8,6 @@ import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.node;
 import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.at;
 import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.entryPoint;
 import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.route;
-import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.telling;
 
 import java.net.URI;
 import java.util.List;
@@ -38,10 +37,11 @@ class HopChoicesReasonsTest {
         return fleet.choices().to(https(2));
     }
 
-    private void goesByHeadersWithoutAlert(String reason) {
-        assertThat(hop().kind()).isEqualTo(HopToPeerEntryPoint.Kind.HEADERS);
+    private void isRefused(String reason) {
+        assertThat(fleet.choices().whyNot(https(2))).hasValue(hop().reason());
+        assertThat(hop().kind()).isEqualTo(HopToPeerEntryPoint.Kind.NONE);
         assertThat(hop().reason()).contains(reason);
-        assertThat(hop().broken()).isFalse();
+        assertThat(hop().broken()).isTrue();
     }
 
     @Test
@@ -54,19 +54,20 @@ class HopChoicesReasonsTest {
     }
 
     @Test
-    void aHopThatIsStillBeingProvenIsNotBroken() {
-        goesByHeadersWithoutAlert("forwarding to node2 has not passed a probe yet");
+    void aHopIsNotUsedBeforeItIsProven() {
+        isRefused("node2 has not answered a probe yet");
 
         fleet.proven(2, true, true, true);
-        goesByHeadersWithoutAlert("forwarding through HAProxy has not passed a probe yet");
+        isRefused("forwarding through HAProxy has not passed a probe yet");
     }
 
     @Test
-    void aFaultOfThisNodesHaproxyBreaksTheHopAndIsItsReason() {
-        fleet.proven(2, true, true, true);
-        fleet.faults.put(https(2), "HAProxy does not answer");
+    void aDeadHaproxyIsReportedAndChangesNoRoute() {
+        fleet.reachesByProxy(2);
+        fleet.losesHaproxy();
 
-        assertThat(hop().kind()).isEqualTo(HopToPeerEntryPoint.Kind.HEADERS);
+        assertThat(fleet.choices().whyNot(https(2))).isEmpty();
+        assertThat(hop().kind()).isEqualTo(HopToPeerEntryPoint.Kind.NONE);
         assertThat(hop().reason()).isEqualTo("HAProxy does not answer");
         assertThat(hop().broken()).isTrue();
     }
@@ -96,55 +97,59 @@ class HopChoicesReasonsTest {
     }
 
     @Test
-    void aMasqueradeBreaksNothingIfTheOwnerIsNotSetUpForTheProxyHop() {
-        fleet.has(2, entryPoint(), SHOP);
-        fleet.isMasqueradedAt(2);
-
-        goesByHeadersWithoutAlert("masquerades");
-    }
-
-    @Test
     void anOwnerWithoutRoutersForTestsIsToldOfTheTemplate() {
         fleet.routesByNode.put(node(2), at("10.8.0.2", SHOP));
 
-        goesByHeadersWithoutAlert("node2 lacks builtin:traefik-http");
+        isRefused("node2 lacks builtin:traefik-http");
     }
 
     @Test
-    void aNodeWithoutHaproxyGoesByHeadersWhateverWasProvenBefore() {
+    void onlyANodeWithoutHaproxyGoesByHeaders() {
+        fleet.has(2, HopChoicesFleet.believing(NODES), SHOP);
+        fleet.reaches(2);
+        isRefused("node2 does not accept the PROXY protocol");
+
+        fleet.lacksHaproxy(entryPoint());
+
+        assertThat(hop().kind()).isEqualTo(HopToPeerEntryPoint.Kind.HEADERS);
+        assertThat(hop().broken()).isFalse();
+    }
+
+    @Test
+    void aNodeThatHasNotReadItsTraefikForwardsNothing() {
         fleet.reachesByProxy(2);
-        fleet.routesByNode.put(node(1), telling(at("10.8.0.1"), false, entryPoint()));
+        fleet.routesByNode.remove(node(1));
 
-        goesByHeadersWithoutAlert("this node needs a HAProxy");
+        isRefused("has not read this node's Traefik");
     }
 
     @Test
-    void aNodeWithoutAKeyForItsHaproxyGoesByHeaders() {
+    void aNodeWithoutAKeyForItsHaproxyForwardsNothing() {
         fleet.reachesByProxy(2);
         fleet.key = "";
 
-        goesByHeadersWithoutAlert("this node needs a HAProxy");
+        isRefused("HAProxy's file has no hop yet");
     }
 
     @Test
     void anOwnerWithoutTheProxyLineIsGivenItBeforeAnyProof() {
         fleet.has(2, entryPoint(), SHOP);
 
-        goesByHeadersWithoutAlert("--entryPoints.websecure.proxyProtocol.trustedIPs=10.8.0.1,10.8.0.2,10.8.0.3");
+        isRefused("--entryPoints.websecure.proxyProtocol.trustedIPs=10.8.0.1,10.8.0.2,10.8.0.3");
     }
 
     @Test
     void anOwnerThatIgnoresTheProxyHeaderIsGivenTheLine() {
         fleet.reaches(2);
 
-        goesByHeadersWithoutAlert("node2 does not accept the PROXY protocol from this node");
+        isRefused("node2 does not accept the PROXY protocol from this node");
     }
 
     @Test
     void anAddressThatLeadsToAnotherEntryPointIsNamed() {
         fleet.proven(2, false, false, false);
 
-        goesByHeadersWithoutAlert("https://10.8.0.2:443 does not lead to the entry point websecure of node2");
+        isRefused("https://10.8.0.2:443 does not lead to the entry point websecure of node2");
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.entryPoin
 import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.route;
 import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.telling;
 
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -57,7 +58,13 @@ class HopChoicesTest {
     }
 
     private void has(int node, NodeRoute... routes) {
-        routesByNode.put(https(node).node(), telling(at("10.8.0." + node, routes), true, entryPoint(NODES)));
+        TraefikCapabilities.OfEntryPoint trusting =
+                new TraefikCapabilities.OfEntryPoint(List.of(NODES), List.of(NODES), List.of(), List.of(), "", false);
+        routesByNode.put(https(node).node(), telling(at("10.8.0." + node, routes), true, trusting));
+    }
+
+    private void lacksHaproxy(TraefikCapabilities.OfEntryPoint entryPoint) {
+        routesByNode.put(TestRoutes.HERE, telling(at("10.8.0.1"), false, entryPoint));
     }
 
     private void proven(int node, boolean entryPoint, boolean asNode, boolean carries) {
@@ -73,7 +80,9 @@ class HopChoicesTest {
                 directory.resolve("services.yaml"),
                 "version: 1\nnodes: {node1: {address: 10.8.0.1}, node2: {address: 10.8.0.2}, node3: {address: 10.8.0.3}}\n");
         ConfigurationDirectory configDirectory = new ConfigurationDirectory(directory, Map.of());
-        HopProbeSnapshot snapshot = new HopProbeSnapshot("k", Map.of(), proofs, "", through, Map.of());
+        List<InetAddress> second = List.of(InetAddress.ofLiteral("10.8.0.2"));
+        HopProbeSnapshot snapshot =
+                new HopProbeSnapshot("k", Map.of("node2", second, "NODE2", second), proofs, "", through, Map.of());
         return SharedServicesFixture.shared(
                 configDirectory.settings(),
                 configDirectory.registry(configDirectory.settings()),
@@ -101,13 +110,10 @@ class HopChoicesTest {
     }
 
     @Test
-    void aRouteThatNeedsTheAddressIsRefusedUntilTheHopIsProvenToItsEnd() throws Exception {
-        has(2, TestRoutes.needing(route(SHOP), PLUGIN));
+    void aRouteIsRefusedUntilTheHopIsProvenToItsEnd() throws Exception {
+        has(2, route(SHOP));
         proven(2, true, true, false);
-        isRefused(
-                "bans@file",
-                "--entryPoints.websecure.proxyProtocol.trustedIPs=10.8.0.1,10.8.0.2,10.8.0.3",
-                "discovery.harmless");
+        isRefused("node2 does not accept the PROXY protocol");
 
         proven(2, true, true, true);
         through.clear();
@@ -123,11 +129,11 @@ class HopChoicesTest {
         has(2, route(SHOP));
         proven(2, true, true, true);
         proofs.put(https(2), new HopProbeResult(new Endpoint("10.8.0.9", 443), true, true, true));
-        assertThat(variant().hopKind()).isEqualTo(HopRouterSettings.HopKind.HEADERS);
+        isRefused("has not answered a probe yet");
 
         proven(2, true, true, true);
         routesByNode.put(TestRoutes.OTHER, telling(at("10.8.0.2", route(SHOP)), true, entryPoint()));
-        assertThat(variant().hopKind()).isEqualTo(HopRouterSettings.HopKind.HEADERS);
+        isRefused("--entryPoints.websecure.proxyProtocol.trustedIPs=10.8.0.1,10.8.0.2,10.8.0.3");
         assertThat(shared().registry().hopConfig().listener()).isEmpty();
     }
 
@@ -145,60 +151,42 @@ class HopChoicesTest {
     }
 
     @Test
-    void copiesOfWhichOneTakesNoProxyGoByHeadersIfTheyMayAndElseToTheOtherAlone() throws Exception {
+    void aCopyThatTakesNoProxyIsLeftOut() throws Exception {
         has(2, route(SHOP));
         has(3, route(SHOP));
         proven(2, true, true, true);
-        assertThat(variant().hopKind()).isEqualTo(HopRouterSettings.HopKind.HEADERS);
-        assertThat(variant().edges()).hasSize(2);
+        proven(3, true, true, false);
 
-        has(2, TestRoutes.needing(route(SHOP), PLUGIN));
-        has(3, TestRoutes.needing(route(SHOP), PLUGIN));
         assertThat(variant().hopKind()).isEqualTo(HopRouterSettings.HopKind.PROXY_POOL);
         assertThat(variant().edges()).containsOnlyKeys(TestRoutes.OTHER);
     }
 
     @Test
-    void aLoginThatReadsTheHeaderIsNotServedThroughAMasqueradeNorByANodeThatBelievesMoreProxies() throws Exception {
-        has(
-                2,
-                TestRoutes.needing(
-                        route(SHOP),
-                        HeaderHopRequirements.of(
-                                HeaderHopRequirements.Level.FORWARDED, "sso@file reads the header", false)));
-        proven(2, true, false, false);
-        isRefused("masquerades", "never trust the gateway");
+    void onlyTheProxyHopServesARouteThatNeedsTheAddress() throws Exception {
+        has(2, TestRoutes.needing(route(SHOP), PLUGIN));
+        proven(2, true, true, true);
+        assertThat(variant().hopKind()).isEqualTo(HopRouterSettings.HopKind.PROXY);
 
-        proven(2, true, true, false);
-        assertThat(variant().hopKind()).isEqualTo(HopRouterSettings.HopKind.HEADERS);
+        lacksHaproxy(entryPoint());
 
-        routesByNode.put(
-                TestRoutes.HERE,
-                telling(
-                        at("10.8.0.1"),
-                        true,
-                        new TraefikCapabilities.OfEntryPoint(
-                                List.of("0.0.0.0/0"), List.of(), List.of(), List.of(), "")));
-        isRefused("trusts X-Forwarded-For from 0.0.0.0/0");
+        isRefused("bans@file", "give this node a HAProxy", "discovery.harmless");
     }
 
     @Test
-    void anAccessControlOfTheOwnersEntryPointHasToStandAtThisNodeToo() throws Exception {
+    void byHeadersAnAccessControlOfTheOwnersEntryPointHasToStandAtThisNodeToo() throws Exception {
         has(2, TestRoutes.needing(route(SHOP), HeaderHopRequirements.repeating("ab12", "bans@file is a plugin")));
+        proven(2, true, true, false);
+        lacksHaproxy(entryPoint());
         isRefused("does not have the same");
 
-        routesByNode.put(
-                TestRoutes.HERE,
-                telling(
-                        at("10.8.0.1"),
-                        true,
-                        new TraefikCapabilities.OfEntryPoint(List.of(), List.of(), List.of("ab12"), List.of(), "")));
+        lacksHaproxy(new TraefikCapabilities.OfEntryPoint(List.of(), List.of(), List.of("ab12"), List.of(), "", false));
         assertThat(variant().hopKind()).isEqualTo(HopRouterSettings.HopKind.HEADERS);
     }
 
     @Test
-    void aHostThatDiffersAtAnInternalEntryPointIsNotSentThere() throws Exception {
-        has(2, TestRoutes.needing(route(SHOP), HeaderHopRequirements.NONE.withExactEntryPoint(true)));
+    void noRequestIsSentToAnotherEntryPointThanThatForClients() throws Exception {
+        has(2, route(SHOP));
+        lacksHaproxy(entryPoint());
         proven(2, false, false, false);
         isRefused("does not lead to the entry point websecure");
 
@@ -209,7 +197,11 @@ class HopChoicesTest {
     @Test
     void requestsForARouterThatStaysLocalOnlyDoNotFallToAnotherNodesContainer() throws Exception {
         String api = "Host(`" + SHOP + "`) && PathPrefix(`/api`)";
-        routesByNode.put(TestRoutes.OTHER, TestRoutes.keeping(at("10.8.0.2", route(SHOP)), SHOP, api, api.length()));
+        has(2, route(SHOP));
+        proven(2, true, true, true);
+        proven(3, true, true, true);
+        routesByNode.computeIfPresent(
+                TestRoutes.OTHER, (_, routes) -> TestRoutes.keeping(routes, SHOP, api, api.length()));
         assertThat(shared().registry().hopConfig().closed())
                 .as("the owner gets all of the host")
                 .isEmpty();
@@ -228,6 +220,7 @@ class HopChoicesTest {
         routesByNode.put(
                 TestRoutes.HERE, telling(at("10.8.0.1", TestRoutes.ranking(route(SHOP), 100)), true, entryPoint()));
         has(2, route(SHOP, rule, "guarded", 80, TestRoutes.NOW, 101));
+        proven(2, true, true, true);
 
         assertThat(shared().registry().services().values())
                 .filteredOn(service -> !service.hasLocal())
@@ -243,15 +236,17 @@ class HopChoicesTest {
     @ParameterizedTest
     @ValueSource(strings = {"127.0.0.1", "localhost", "[::1]", "10.8.0.1", "10.8.0.3", "192.168.1.1", "0.0.0.0"})
     void aPeerThatNamesAnEdgeWhichIsNotItsOwnGetsNoClients(String edge) throws Exception {
-        routesByNode.put(TestRoutes.OTHER, at(edge, route(SHOP)));
+        routesByNode.put(TestRoutes.OTHER, telling(at(edge, route(SHOP)), true, entryPoint(NODES)));
 
         assertThat(shared().registry().services()).isEmpty();
+        assertThat(shared().unserved()).as("its routes do not even count").isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"10.8.0.2", "node2", "NODE2"})
     void aPeerIsReachedAtItsAddressOrByItsName(String edge) throws Exception {
-        routesByNode.put(TestRoutes.OTHER, at(edge, route(SHOP)));
+        routesByNode.put(TestRoutes.OTHER, telling(at(edge, route(SHOP)), true, entryPoint(NODES)));
+        proven(2, true, true, true);
 
         assertThat(variant().edges()).containsOnlyKeys(TestRoutes.OTHER);
     }

@@ -5,46 +5,73 @@ import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.NODES;
 import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.believing;
 import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.https;
 
+import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements;
-import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements.Level;
+import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * When node1 may pass an auth middleware that reads X-Forwarded-For on to node3 by headers, so that no client can forge
- * an address.
- */
+/** When a node1 without HAProxy may pass requests on to node3, so that no address is lost or forged. */
 class HopChoicesTrustTest {
     private static final String CDN = "198.51.100.0/24";
-    private static final HeaderHopRequirements LOGIN =
-            HeaderHopRequirements.of(Level.FORWARDED, "sso@file reads the header", false);
-
     private final HopChoicesFleet fleet = new HopChoicesFleet();
 
     @BeforeEach
     void theOwnerBelievesTheNodesAndACdn() {
+        fleet.lacksHaproxy(believing());
         fleet.has(3, believing(NODES, CDN));
         fleet.reaches(3);
     }
 
     private Optional<String> refusal() {
-        return new HopUnavailableReasons(fleet.choices()).whyNotByHeaders(https(3), LOGIN);
+        return fleet.choices().whyNot(https(3));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {CDN, "198.51.100.128/25", "198.51.100.7"})
     void thisNodeMayBelieveProxiesThatTheOwnerBelievesToo(String range) {
-        fleet.has(1, believing(range));
+        fleet.lacksHaproxy(believing(range));
 
         assertThat(refusal()).isEmpty();
     }
 
     @Test
+    void anOwnerThatBelievesOnlyOtherNodesIsGivenTheLineWithWhatItHas() {
+        fleet.has(3, believing(CDN, "10.8.0.2", "10.8.0.3"));
+
+        assertThat(refusal().orElseThrow())
+                .endsWith("--entryPoints.websecure.forwardedHeaders.trustedIPs=" + CDN + ",10.8.0.2,10.8.0.3,10.8.0.1");
+    }
+
+    @Test
+    void anOwnerBehindAMasqueradeGetsNothing() {
+        fleet.isMasqueradedAt(3);
+
+        assertThat(refusal().orElseThrow()).contains("masquerades");
+    }
+
+    @Test
+    void aTraefikThatHidesItsClientsPassesNothingOn() {
+        fleet.lacksHaproxy(new TraefikCapabilities.OfEntryPoint(List.of(), List.of(), List.of(), List.of(), "", true));
+
+        assertThat(refusal().orElseThrow()).contains("notAppendXForwardedFor");
+    }
+
+    @Test
+    void onADetourTheOwnerMustBelieveThisNodeToo() {
+        fleet.has(2, believing(NODES));
+        fleet.has(3, believing("10.8.0.2"));
+        fleet.reaches(2);
+        fleet.reachesNode3ByWayOfNode2();
+
+        assertThat(refusal().orElseThrow()).startsWith("node3 does not trust");
+    }
+
+    @Test
     void thisNodeMayBelieveAnyNodeOfTheFleet() {
-        fleet.has(1, believing("10.8.0.2", "10.8.0.3"));
+        fleet.lacksHaproxy(believing("10.8.0.2", "10.8.0.3"));
         fleet.has(3, believing("10.8.0.1", "10.8.0.2"));
 
         assertThat(refusal()).isEmpty();
@@ -53,7 +80,7 @@ class HopChoicesTrustTest {
     @ParameterizedTest
     @ValueSource(strings = {"198.51.100.0/23", "203.0.113.7", "::/0", "no-range"})
     void oneRangeThatTheOwnerDoesNotBelieveRefusesTheRoute(String range) {
-        fleet.has(1, believing(CDN, range));
+        fleet.lacksHaproxy(believing(CDN, range));
 
         assertThat(refusal().orElseThrow()).contains("trusts X-Forwarded-For from " + range + ", and node3 does not");
     }
@@ -73,7 +100,7 @@ class HopChoicesTrustTest {
         fleet.reaches(2);
         fleet.reachesNode3ByWayOfNode2();
 
-        assertThat(refusal().orElseThrow()).contains("relayed through node2, which does not trust X-Forwarded-For");
+        assertThat(refusal().orElseThrow()).contains("node2 does not trust X-Forwarded-For from this node");
     }
 
     @Test
@@ -81,6 +108,6 @@ class HopChoicesTrustTest {
         fleet.has(2, believing(NODES));
         fleet.reachesNode3ByWayOfNode2();
 
-        assertThat(refusal().orElseThrow()).contains("no probe has confirmed");
+        assertThat(refusal().orElseThrow()).contains("node2 has not answered a probe");
     }
 }

@@ -5,10 +5,10 @@ import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.NODES;
 import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.http;
 import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.https;
 import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.node;
-import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.NOW;
 import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.at;
 import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.entryPoint;
 import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.route;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.telling;
 
 import java.net.InetAddress;
 import java.net.URI;
@@ -16,19 +16,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
 import org.bolabaden.outrider.fleet.discovery.connectivity.BrokenPeerLinkDetector;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HaproxyHopProber;
-import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.connectivity.PeerEntryPointProber;
-import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
-import org.bolabaden.outrider.fleet.discovery.routes.OwnerRouter;
-import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Test;
 
@@ -40,7 +35,7 @@ class HopProbeTargetsTest {
     private final HopChoicesFleet fleet = new HopChoicesFleet();
 
     private static NodeRoutes withEntryPoints(String address, Optional<String> plain, boolean redirects) {
-        return new NodeRoutes(
+        NodeRoutes routes = new NodeRoutes(
                 URI.create("https://" + address),
                 plain.map(_ -> URI.create("http://" + address)),
                 new TraefikEntryPointNames(Optional.of("websecure"), plain, true, redirects),
@@ -49,6 +44,7 @@ class HopProbeTargetsTest {
                 List.of(),
                 Optional.empty(),
                 Optional.empty());
+        return telling(routes, true, entryPoint());
     }
 
     private Map<NodeEntryPoint, PeerEntryPointProber.Request> questions() {
@@ -56,7 +52,7 @@ class HopProbeTargetsTest {
     }
 
     private HaproxyHopProber.Request listenerQuestion() {
-        return new HopProbeTargets(fleet.choices()).listenerRequest(BIND, fleet.proofs);
+        return new HopProbeTargets(fleet.choices()).listenerRequest(BIND);
     }
 
     @Test
@@ -88,7 +84,7 @@ class HopProbeTargetsTest {
 
     @Test
     void anEdgeThatIsGivenByNameIsProvenAndWatchedOnceTheNameIsResolved() {
-        fleet.routesByNode.put(node(2), at("node2"));
+        fleet.routesByNode.put(node(2), telling(at("node2"), true, entryPoint()));
         assertThat(questions()).isEmpty();
         assertThat(new HopProbeTargets(fleet.choices()).linked()).isEmpty();
 
@@ -138,28 +134,10 @@ class HopProbeTargetsTest {
     }
 
     @Test
-    void haproxyIsTriedWithEachLivingHostOfTheOwnerOnce() {
-        NodeRoute api = route(SHOP.host().text(), SHOP.rule() + " && PathPrefix(`/api`)", "api", 80, NOW);
-        fleet.has(2, entryPoint(NODES), route("old.example.org").gone(NOW), SHOP, api);
-        fleet.reachesByProxy(2);
+    void aNodeWithoutRoutersForTestsIsNotTried() {
+        fleet.routesByNode.put(node(2), at("10.8.0.2", SHOP));
 
-        assertThat(listenerQuestion().hosts()).isEqualTo(Map.of(https(2), List.of("shop.example.org")));
-    }
-
-    @Test
-    void haproxysPlainHopIsTriedOnlyWithHostsThatAreServedWithoutTls() {
-        Map<EntryPointScheme, TraefikCapabilities.OfEntryPoint> entryPoints =
-                Map.of(EntryPointScheme.HTTP, entryPoint(NODES));
-        NodeRoute blog = route("blog.example.org")
-                .with(EntryPointScheme.HTTP, new OwnerRouter(9, 9, "", HeaderHopRequirements.NONE));
-        fleet.has(
-                2,
-                new TraefikCapabilities(true, true, true, List.of(), List.of(), entryPoints, NodeLinkReport.WHOLE),
-                SHOP,
-                blog);
-        fleet.proofs.put(http(2), new HopProbeResult(new Endpoint("10.8.0.2", 80), true, true, true));
-
-        assertThat(listenerQuestion().hosts()).isEqualTo(Map.of(http(2), List.of("blog.example.org")));
+        assertThat(questions()).isEmpty();
     }
 
     @Test
@@ -169,7 +147,7 @@ class HopProbeTargetsTest {
         fleet.has(3, entryPoint(), SHOP);
         fleet.reachesByProxy(3);
 
-        assertThat(listenerQuestion().hosts()).isEmpty();
+        assertThat(listenerQuestion().entryPoints()).isEmpty();
     }
 
     @Test
@@ -179,7 +157,7 @@ class HopProbeTargetsTest {
         fleet.reachesByProxy(2);
         fleet.reachesNode3ByWayOfNode2();
 
-        assertThat(listenerQuestion().hosts()).containsEntry(https(3), List.of("shop.example.org"));
+        assertThat(listenerQuestion().entryPoints()).contains(https(3));
     }
 
     @Test

@@ -31,6 +31,7 @@ class TraefikHopRemediesTest {
     Path directory;
 
     private List<String> refusedCharacters = List.of();
+    private boolean peerHasHaproxy;
 
     private List<String> remedy(String entryPoint, String challenges, String limit, boolean hasResolver)
             throws IOException {
@@ -40,10 +41,10 @@ class TraefikHopRemediesTest {
                         "certificatesResolvers: {le: {acme: {storage: %s/acme.json, caServer: 'https://127.0.0.1:%d/', %s}}}"
                                 .formatted(directory, FreePorts.next(), challenges))
                 .file("labels.yaml", """
-                        http:
-                          routers: {shop: {rule: "Host(`shop.example.org`)", service: noop@internal, middlewares: [slow], tls: {certResolver: le}}}
-                          middlewares: {slow: {rateLimit: {%s}}}
-                        """.formatted(limit))
+                    http:
+                      routers: {shop: {rule: "Host(`shop.example.org`)", service: noop@internal, middlewares: [slow], tls: {certResolver: le}}}
+                      middlewares: {slow: {rateLimit: {%s}}}
+                    """.formatted(limit))
                 .start()) {
             traefik.awaitRouter("shop");
             TraefikApi api = TraefikApi.at(URI.create(traefik.apiUrl()));
@@ -54,7 +55,8 @@ class TraefikHopRemediesTest {
                     TraefikCapabilitiesReader.ranges(web.proxyProtocol()),
                     List.of(),
                     refusedCharacters,
-                    "");
+                    "",
+                    false);
             HopSensitiveSettings settings = HopSensitiveSettings.read(
                     config, new TraefikEntryPointNames(Optional.empty(), Optional.of("web"), false, false));
             return new TraefikHopRemedies(settings, api.usesTlsChallenge(), hasResolver)
@@ -62,7 +64,7 @@ class TraefikHopRemediesTest {
                             TestRoutes.telling(TestRoutes.at("10.8.0.1"), true, facts),
                             TestRoutes.telling(
                                     TestRoutes.at("10.8.0.2", TestRoutes.route("cloud.example.org")),
-                                    true,
+                                    peerHasHaproxy,
                                     TestRoutes.entryPoint()),
                             HopProbeSnapshot.NOTHING));
         }
@@ -79,12 +81,11 @@ class TraefikHopRemediesTest {
                                 "httpChallenge: {entryPoint: web}, tlsChallenge: {}",
                                 "average: 5",
                                 false)))
-                .hasLineCount(9)
+                .hasLineCount(8)
                 .contains(
                         "allowACMEByPass: true on Traefik's entry point web",
                         "TLS-ALPN-01",
                         "cert_resolver in watcher.yaml, to match your labels: le",
-                        "--entryPoints.websecure.proxyProtocol.trustedIPs=10.8.0.1,10.8.0.2",
                         "--entryPoints.websecure.forwardedHeaders.trustedIPs=10.8.0.1,10.8.0.2",
                         "trusted proxies",
                         "--entryPoints.websecure.http.encodedCharacters.allowEncodedSlash=true",
@@ -93,21 +94,24 @@ class TraefikHopRemediesTest {
     }
 
     @Test
-    void aNodeWithTheProxyHopAloneIsToldWhatADeadHaproxyWouldCost() throws IOException {
+    void besideNodesWithHaproxyOnlyTheProxyProtocolIsAskedFor() throws IOException {
+        peerHasHaproxy = true;
+
         assertThat(remedy(
-                        "allowACMEByPass: true, proxyProtocol: {trustedIPs: [10.8.0.0/24]}, transport: {respondingTimeouts: {readTimeout: 0s}}",
+                        "allowACMEByPass: true, transport: {respondingTimeouts: {readTimeout: 0s}}",
                         "httpChallenge: {entryPoint: web}",
                         "average: 5",
                         true))
                 .singleElement(InstanceOfAssertFactories.STRING)
-                .startsWith("while another node's HAProxy is down")
-                .endsWith("--entryPoints.websecure.forwardedHeaders.trustedIPs=10.8.0.1,10.8.0.2");
+                .endsWith("--entryPoints.websecure.proxyProtocol.trustedIPs=10.8.0.1,10.8.0.2");
     }
 
     @Test
     void whoHasFollowedItHearsNoMore() throws IOException {
+        peerHasHaproxy = true;
+
         assertThat(remedy(
-                        "allowACMEByPass: true, proxyProtocol: {trustedIPs: [10.8.0.0/24]}, forwardedHeaders: {trustedIPs: [10.8.0.0/24]},"
+                        "allowACMEByPass: true, proxyProtocol: {trustedIPs: [10.8.0.0/24]}, "
                                 + " transport: {respondingTimeouts: {readTimeout: 0s}}",
                         "httpChallenge: {entryPoint: web}",
                         "average: 5",

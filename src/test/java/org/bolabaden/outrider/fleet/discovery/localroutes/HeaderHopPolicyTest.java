@@ -23,27 +23,27 @@ class HeaderHopPolicyTest {
     private static final String HOST = "Host(`a.example.org`)";
     private static final String TRUSTING = "forwardedHeaders: {trustedIPs: [10.8.0.0/24]}";
     private static final String MIDDLEWARES = """
-            - {name: basic@docker, basicAuth: {users: [x]}}
-            - {name: zip@docker, compress: {}}
-            - {name: limit@docker, rateLimit: {average: 5}}
-            - {name: nodes@docker, ipAllowList: {sourceRange: [10.8.0.0/24]}}
-            - {name: private@docker, ipWhiteList: {sourceRange: [10.0.0.0/8]}}
-            - {name: office@docker, ipAllowList: {sourceRange: [192.0.2.0/24]}}
-            - {name: depth@docker, ipAllowList: {sourceRange: [10.8.0.0/24], ipStrategy: {depth: 1}}}
-            - {name: past@docker, ipAllowList: {sourceRange: [192.0.2.0/24], ipStrategy: {excludedIPs: [10.8.0.0/24]}}}
-            - {name: sso@docker, forwardAuth: {address: "http://sso"}}
-            - {name: told@docker, forwardAuth: {address: "http://sso", trustForwardHeader: true}}
-            - {name: bans@docker, plugin: {bouncer: {}}}
-            - {name: novel@docker, geoBlock: {allow: [de]}}
-            - {name: newer@docker, basicAuth: {users: [x], spareNetworks: [10.0.0.0/8]}}
-            - {name: chained@docker, chain: {middlewares: [zip, sso]}}
-            """;
+        - {name: basic@docker, basicAuth: {users: [x]}}
+        - {name: zip@docker, compress: {}}
+        - {name: limit@docker, rateLimit: {average: 5}}
+        - {name: nodes@docker, ipAllowList: {sourceRange: [10.8.0.0/24]}}
+        - {name: private@docker, ipWhiteList: {sourceRange: [10.0.0.0/8]}}
+        - {name: office@docker, ipAllowList: {sourceRange: [192.0.2.0/24]}}
+        - {name: depth@docker, ipAllowList: {sourceRange: [10.8.0.0/24], ipStrategy: {depth: 1}}}
+        - {name: past@docker, ipAllowList: {sourceRange: [192.0.2.0/24], ipStrategy: {excludedIPs: [10.8.0.0/24]}}}
+        - {name: sso@docker, forwardAuth: {address: "http://sso"}}
+        - {name: told@docker, forwardAuth: {address: "http://sso", trustForwardHeader: true}}
+        - {name: bans@docker, plugin: {bouncer: {}}}
+        - {name: novel@docker, geoBlock: {allow: [de]}}
+        - {name: newer@docker, basicAuth: {users: [x], spareNetworks: [10.0.0.0/8]}}
+        - {name: chained@docker, chain: {middlewares: [zip, sso]}}
+        """;
     private static final String SERVICES = """
-            - {name: app@docker, loadBalancer: {servers: [{url: "http://app"}]}}
-            - {name: listed@docker, middlewares: [nodes], loadBalancer: {servers: [{url: "http://app"}]}}
-            - {name: mixed@docker, weighted: {services: [{name: app}, {name: listed}]}}
-            - {name: newer@docker, loadBalancer: {servers: [{url: "http://app"}], onlyFrom: [10.0.0.0/8]}}
-            """;
+        - {name: app@docker, loadBalancer: {servers: [{url: "http://app"}]}}
+        - {name: listed@docker, middlewares: [nodes], loadBalancer: {servers: [{url: "http://app"}]}}
+        - {name: mixed@docker, weighted: {services: [{name: app}, {name: listed}]}}
+        - {name: newer@docker, loadBalancer: {servers: [{url: "http://app"}], onlyFrom: [10.0.0.0/8]}}
+        """;
 
     private String secure = "";
     private String otherEntryPoints = "";
@@ -210,13 +210,11 @@ class HeaderHopPolicyTest {
     }
 
     @Test
-    void besideAnInternalEntryPointTheHopHasToBeProvenForHostsThatDifferThere() {
+    void aRouterOfAnInternalEntryPointIsNotShared() {
         otherEntryPoints = "- {name: internal, address: '10.8.0.1:443'}";
         String both = router("app", HOST, "service: app, entryPoints: [websecure, internal]");
         String inside = router("nas", HOST + " && PathPrefix(`/nas`)", "service: app, entryPoints: [internal]");
 
-        assertThat(needs(both).exactEntryPoint()).isFalse();
-        assertThat(needs(both, inside).exactEntryPoint()).isTrue();
         assertThat(judge(both, inside).shared()).extracting(NodeRoute::router).containsExactly("app@docker");
     }
 

@@ -10,7 +10,6 @@ import org.bolabaden.outrider.fleet.discovery.routes.OwnerRouter;
 import org.bolabaden.outrider.fleet.discovery.routes.WildcardRouter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which other routers and entry points of the owner may get a route's requests, and so add to its needs. */
@@ -63,24 +62,6 @@ class RouterHopConditionsTest {
 
         assertThat(variant().priority()).isEqualTo(50);
         assertThat(variant().highest()).isEqualTo(70);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"10.8.0.1:443, true", ":443/udp, false", ":8443, false"})
-    void anEntryPointWithoutRoutersAsksForAProofOnlyAtTheSameTcpPort(String address, boolean proof) {
-        traefik.entryPoint("other", "address: '" + address + "'").secure("app", HOST, "service: app");
-
-        assertThat(variant().requirements().exactEntryPoint()).isEqualTo(proof);
-    }
-
-    @Test
-    void anEntryPointAtAnotherPortAsksForAProofOnceItHasARouterThatClientsMustNotReach() {
-        traefik.entryPoint("other", "address: ':8443', http: {middlewares: [zip@docker]}")
-                .router("app", HOST, "service: app, tls: {}, entryPoints: [websecure, other]");
-        assertThat(variant().requirements().exactEntryPoint()).isFalse();
-
-        traefik.router("admin", ADMIN, "service: app, tls: {}, entryPoints: [other]");
-        assertThat(variant().requirements().exactEntryPoint()).isTrue();
     }
 
     @Test

@@ -28,15 +28,6 @@ class HeaderHopRequirementsTest {
     }
 
     @Test
-    void theHopHasToBeProvenIfEitherPartAsksForThat() {
-        assertThat(LOGIN.withExactEntryPoint(true).and(PLUGIN).exactEntryPoint())
-                .isTrue();
-        assertThat(PLUGIN.and(LOGIN.withExactEntryPoint(true)).exactEntryPoint())
-                .isTrue();
-        assertThat(PLUGIN.and(LOGIN).exactEntryPoint()).isFalse();
-    }
-
-    @Test
     void oneCertainDangerMakesTheWholeCertain() {
         assertThat(PLUGIN.and(LIST).certain()).isTrue();
         assertThat(LIST.and(PLUGIN).certain()).isTrue();

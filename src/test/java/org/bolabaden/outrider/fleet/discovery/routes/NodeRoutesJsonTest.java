@@ -27,7 +27,7 @@ class NodeRoutesJsonTest {
     @Test
     void requirementsAndCapabilitiesAreReadAsTheyWereWritten() {
         HeaderHopRequirements requirements = new HeaderHopRequirements(
-                HeaderHopRequirements.Level.FORWARDED, List.of("10.8.0.0/24"), List.of("ab12"), true, "why", true);
+                HeaderHopRequirements.Level.FORWARDED, List.of("10.8.0.0/24"), List.of("ab12"), "why", true);
         NodeRoutes routes = TestRoutes.keeping(
                 TestRoutes.telling(
                         at("10.8.0.1", TestRoutes.needing(route("shop.example.org"), requirements)),

@@ -3,17 +3,21 @@ package org.bolabaden.outrider.fleet.discovery.routes;
 import java.net.InetAddress;
 import java.net.URI;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
 import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
 import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
+import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
 import org.bolabaden.outrider.fleet.discovery.services.FleetWideRoute;
@@ -25,6 +29,7 @@ import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 import org.bolabaden.outrider.fleet.routing.services.HostNameOwners;
 import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Routes as nodes share them, with good defaults. The fleet has node1 at 10.8.0.1 and node2 at 10.8.0.2. */
 public final class TestRoutes {
@@ -121,7 +126,7 @@ public final class TestRoutes {
 
     /** An entry point that takes the PROXY protocol from these ranges. */
     public static TraefikCapabilities.OfEntryPoint entryPoint(String... proxyTrusted) {
-        return new TraefikCapabilities.OfEntryPoint(List.of(), List.of(proxyTrusted), List.of(), List.of(), "");
+        return new TraefikCapabilities.OfEntryPoint(List.of(), List.of(proxyTrusted), List.of(), List.of(), "", false);
     }
 
     public static NodeRoutes with(
@@ -170,6 +175,21 @@ public final class TestRoutes {
             Instant now) {
         FleetRouteClaims claims = FleetRouteClaims.of(routesByNode, containers);
         return HostNameOwners.of(registry, routesByNode, claims, nodes, GoneNotes.EMPTY, HolderOutcome.NONE, now);
+    }
+
+    /** Returns the results of probes that each entry point has passed. The name node_1 leads to 10.8.0.1. */
+    public static HopProbeSnapshot probed(Map<NodeName, NodeRoutes> routesByNode) {
+        Map<NodeEntryPoint, HopProbeResult> results = new HashMap<>();
+        routesByNode.forEach((node, routes) -> Stream.of(EntryPointScheme.values())
+                .forEach(scheme -> routes.edge(scheme)
+                        .ifPresent(edge -> results.put(
+                                new NodeEntryPoint(node, scheme),
+                                new HopProbeResult(probedAt(Endpoint.of(edge)), true, true, true)))));
+        return new HopProbeSnapshot("key", Map.of("node_1", NODES.own()), results, "", results.keySet(), Map.of());
+    }
+
+    private static Endpoint probedAt(Endpoint edge) {
+        return edge.host().equals("node_1") ? new Endpoint("10.8.0.1", edge.port()) : edge;
     }
 
     /** Returns the hop choices as node1 sees them. */

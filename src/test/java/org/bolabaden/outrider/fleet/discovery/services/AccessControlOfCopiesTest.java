@@ -63,25 +63,23 @@ class AccessControlOfCopiesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            bouncer, basic | bouncer
-            bouncer, sso   | bouncer
-            bans, basic    | basic
-            bans           | zip
-            deep           | zip
-            basic          | nodes
-            nodes          | sso
-            basic          | sso
-            wide, nodes    | wide
-            """)
+        bouncer, basic | bouncer
+        bouncer, sso   | bouncer
+        bans, basic    | basic
+        bans           | zip
+        deep           | zip
+        wide, nodes    | wide
+        """)
     void onlyTheStricterCopyServesWhicheverIsOlder(String stricter, String other) {
         assertThat(serving(behind(stricter), behind(other))).containsExactly(TestRoutes.HERE);
         assertThat(serving(behind(other), behind(stricter))).containsExactly(TestRoutes.OTHER);
     }
 
     @ParameterizedTest
-    @CsvSource({"sso, bouncer", "bans, oidc", "bans, lax", "sso, bans"})
-    void copiesOfWhichEitherMayLetStrangersInCloseEachOther(String one, String other) {
-        assertThat(serving(behind(one), behind(other))).isEmpty();
+    @CsvSource({"sso, bouncer", "bans, oidc", "bans, lax", "sso, bans", "basic, nodes", "nodes, sso", "basic, sso"})
+    void ofCopiesThatEachLackAPartOfTheOtherTheOlderServes(String one, String other) {
+        assertThat(serving(behind(one), behind(other))).containsExactly(TestRoutes.HERE);
+        assertThat(serving(behind(other), behind(one))).containsExactly(TestRoutes.HERE);
     }
 
     @ParameterizedTest

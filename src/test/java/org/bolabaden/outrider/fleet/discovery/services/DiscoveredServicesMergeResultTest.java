@@ -8,6 +8,7 @@ import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.route;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.config.registry.Backend;
@@ -20,11 +21,9 @@ import org.bolabaden.outrider.config.registry.routes.HopHeaders;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.localroutes.RouteContainer;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.discovery.routes.TestRoutes;
-import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,11 +49,12 @@ class DiscoveredServicesMergeResultTest {
                 "version: 1\nnodes: {node_1: {address: 10.8.0.1}, node2: {address: 10.8.0.2}}\n" + http);
         ConfigurationDirectory configDirectory = new ConfigurationDirectory(directory, Map.of());
         NodeSettings settings = configDirectory.settings();
+        Map<NodeName, NodeRoutes> all = new HashMap<>(words);
+        all.putIfAbsent(TestRoutes.OTHER, at("10.8.0.2"));
         return SharedServicesFixture.shared(
                         settings,
                         configDirectory.registry(settings),
-                        new DiscoveredServicesMergeResult.Input(
-                                words, containers, HopProbeSnapshot.NOTHING, "", AbsentNodes.ALL_ALIVE),
+                        SharedServicesFixture.byHeaders(all, containers),
                         NOW)
                 .registry()
                 .services()

@@ -65,7 +65,8 @@ class RouteHopPlannerTest {
     /** The files of node1 define the TLS options modern and old, and its entry point has the given ones. */
     private void hasOptionsHere(String ofEntryPoint, NodeRoute... routes) {
         TraefikCapabilities.OfEntryPoint entryPoint =
-                new TraefikCapabilities.OfEntryPoint(List.of(), List.of(), List.of(), List.of(), ofEntryPoint);
+                new TraefikCapabilities.OfEntryPoint(List.of(), List.of(), List.of(), List.of(), ofEntryPoint, false);
+        fleet.reachesByProxy(2);
         List<String> defined = List.of("modern@file", "old@file");
         fleet.has(
                 1,
@@ -82,8 +83,10 @@ class RouteHopPlannerTest {
 
     @Test
     void aDetourLeadsToTheEdgeOfTheNodeOnTheWay() {
-        fleet.has(2, entryPoint());
-        fleet.has(3, entryPoint(), SHOP);
+        fleet.has(2, entryPoint(NODES));
+        fleet.has(3, entryPoint(NODES), SHOP);
+        fleet.reachesByProxy(2);
+        fleet.reachesByProxy(3);
         fleet.reachesNode3ByWayOfNode2();
 
         assertThat(variant().edges()).isEqualTo(Map.of(node(3), URI.create("https://10.8.0.2:443")));
@@ -131,26 +134,26 @@ class RouteHopPlannerTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            # the entry point's | the owner's  | named by the router
-            default             | modern@file  | modern@file
-            default             | missing@file |
-            default             | default      |
-            ''                  | default      |
-            modern@file         | modern@file  |
-            modern@file         | old@file     | old@file
-            modern@file         | default      | default
-            """)
+        # the entry point's | the owner's  | named by the router
+        default             | modern@file  | modern@file
+        default             | missing@file |
+        default             | default      |
+        ''                  | default      |
+        modern@file         | modern@file  |
+        modern@file         | old@file     | old@file
+        modern@file         | default      | default
+        """)
     void theOwnersTlsOptionsAreNamedIfThisNodeHasThemAndItsEntryPointHasOthers(
             String usual, String owners, String named) {
         hasOptionsHere(usual);
-        fleet.has(2, entryPoint(), withOptions(SHOP, owners));
+        fleet.has(2, entryPoint(NODES), withOptions(SHOP, owners));
 
         assertThat(variant().tlsOptions()).isEqualTo(Optional.ofNullable(named));
     }
 
     @Test
     void theTlsOptionsOfThisNodesLabelForTheHostComeFirstWhileItExists() {
-        fleet.has(2, entryPoint(), withOptions(SHOP, "modern@file"));
+        fleet.has(2, entryPoint(NODES), withOptions(SHOP, "modern@file"));
 
         hasOptionsHere("default", withOptions(API, "old@file"));
         assertThat(variant().tlsOptions()).hasValue("old@file");
@@ -162,7 +165,7 @@ class RouteHopPlannerTest {
     @Test
     void allRoutesOfAHostGetTheSameTlsOptions() {
         hasOptionsHere("default");
-        fleet.has(2, entryPoint(), withOptions(SHOP, "default"));
+        fleet.has(2, entryPoint(NODES), withOptions(SHOP, "default"));
         fleet.has(3, entryPoint(), withOptions(API, "modern@file"));
 
         assertThat(variant().tlsOptions()).hasValue("modern@file");

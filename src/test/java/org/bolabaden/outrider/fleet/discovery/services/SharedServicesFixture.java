@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Configuration;
@@ -23,9 +24,10 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.discovery.ConfigWithDiscoveredServices;
-import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
+import org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet;
+import org.bolabaden.outrider.fleet.discovery.localroutes.RouteContainer;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughReportJson;
 import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
@@ -181,8 +183,31 @@ public final class SharedServicesFixture {
         NodeSettings settings = configDirectory.settings();
         return state(
                 new Configuration(settings, configDirectory.registry(settings), NOW),
-                new DiscoveredServicesMergeResult.Input(
-                        fleet(reports), Map.of(), HopProbeSnapshot.NOTHING, "", AbsentNodes.ALL_ALIVE));
+                byHeaders(fleet(reports), Map.of()));
+    }
+
+    /** Returns the input of a node1 without HAProxy, in a fleet whose Traefiks were all seen to trust each other's headers. */
+    public static DiscoveredServicesMergeResult.Input byHeaders(
+            Map<NodeName, NodeRoutes> reported, Map<String, RouteContainer> containers) {
+        Map<NodeName, NodeRoutes> all = new TreeMap<>(reported);
+        all.putIfAbsent(HERE, TestRoutes.at("10.8.0.1"));
+        all.replaceAll((_, routes) -> trusting(routes));
+        return new DiscoveredServicesMergeResult.Input(
+                all, containers, TestRoutes.probed(all), "", AbsentNodes.ALL_ALIVE);
+    }
+
+    private static NodeRoutes trusting(NodeRoutes routes) {
+        TraefikCapabilities.OfEntryPoint trusting = HopChoicesFleet.believing(HopChoicesFleet.NODES);
+        TraefikCapabilities capabilities = new TraefikCapabilities(
+                true,
+                true,
+                false,
+                routes.wildcards(),
+                routes.capabilities().map(TraefikCapabilities::tlsOptions).orElse(List.of()),
+                Map.of(EntryPointScheme.HTTPS, trusting, EntryPointScheme.HTTP, trusting),
+                routes.links());
+        return TestRoutes.with(routes, routes.localOnly(), Optional.of(capabilities.with(routes.patterns())))
+                .with(routes.passthrough());
     }
 
     public static ConfigWithDiscoveredServices state(

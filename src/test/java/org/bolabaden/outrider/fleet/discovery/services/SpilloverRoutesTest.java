@@ -29,8 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 class SpilloverRoutesTest {
     private static final NodeRoute ROUTE = TestRoutes.route(SHOP);
     private static final TraefikCapabilities.OfEntryPoint BY_PROXY = TestRoutes.entryPoint(HopChoicesFleet.NODES);
-    private static final TraefikCapabilities.OfEntryPoint BY_HEADERS =
-            new TraefikCapabilities.OfEntryPoint(List.of(HopChoicesFleet.NODES), List.of(), List.of(), List.of(), "");
+    private static final TraefikCapabilities.OfEntryPoint BY_HEADERS = new TraefikCapabilities.OfEntryPoint(
+            List.of(HopChoicesFleet.NODES), List.of(), List.of(), List.of(), "", false);
 
     @TempDir
     Path directory;
@@ -39,14 +39,23 @@ class SpilloverRoutesTest {
     private TraefikCapabilities.OfEntryPoint there = BY_PROXY;
     private boolean provenHere = true;
     private boolean remembers;
+    private boolean hasHaproxy = true;
+    private boolean haproxyIsDown;
 
     private HopConfig hopConfig(NodeRoute own, NodeRoute copy) throws ConfigurationException {
         HopChoicesFleet fleet = new HopChoicesFleet();
-        fleet.has(1, here, own);
+        if (hasHaproxy) {
+            fleet.has(1, here, own);
+        } else {
+            fleet.lacksHaproxy(here, own);
+        }
         fleet.has(2, there, copy);
         fleet.reachesByProxy(2);
         if (provenHere) {
             fleet.reachesByProxy(1);
+        }
+        if (haproxyIsDown) {
+            fleet.losesHaproxy();
         }
         ConfigurationDirectory configDirectory = new ConfigurationFiles(directory)
                 .with("watcher.yaml", "node: node1", "discovery: {}")
@@ -107,6 +116,19 @@ class SpilloverRoutesTest {
     }
 
     @Test
+    void theOwnCopysClientsTakeNoWayThroughADeadHaproxy() throws Exception {
+        NodeRoute sticky = with(AuthMiddlewarePresence.NONE, true);
+        assertThat(hopConfig(sticky, sticky).listener().orElseThrow().ownProven())
+                .isNotEmpty();
+
+        haproxyIsDown = true;
+
+        assertThat(shares(ROUTE, ROUTE)).isFalse();
+        assertThat(hopConfig(sticky, sticky).listener().orElseThrow().ownProven())
+                .isEmpty();
+    }
+
+    @Test
     void copiesThatTakeTurnsOrKeepSessionsNeverShare() throws Exception {
         assertThat(shares(ROUTE, ROUTE.with(CopyPolicy.ONE_AT_A_TIME))).isFalse();
         assertThat(shares(ROUTE.with(CopyPolicy.SINGLE), ROUTE)).isFalse();
@@ -128,6 +150,7 @@ class SpilloverRoutesTest {
     void theHopByHeadersSharesOnlyWhereBothNodesBelieveTheClientsAddress() throws Exception {
         NodeRoute judging = TestRoutes.needing(
                 ROUTE, HeaderHopRequirements.of(HeaderHopRequirements.Level.FORWARDED, "a login", false));
+        hasHaproxy = false;
         here = BY_HEADERS;
         there = BY_HEADERS;
 
