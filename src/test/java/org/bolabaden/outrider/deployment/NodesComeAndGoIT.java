@@ -35,6 +35,7 @@ class NodesComeAndGoIT {
             Host third = hosts.up(3);
 
             aNodeOfTheReleaseIsUpgraded(first);
+            noHostJoinsUntilBothHaveSaidWhetherTheyArePublic(first);
             aHostBehindAFirewallIsRefused(first, second);
             aHostLocalAddressStopsTheCommand(first, second);
             aHostJoins(first, second);
@@ -51,20 +52,30 @@ class NodesComeAndGoIT {
     }
 
     private static void aNodeOfTheReleaseIsUpgraded(Host first) {
-        first.sh(first.bootstrapOf(ReleasedProgram.COMMIT));
+        first.sh(first.bootstrapOf(ReleasedProgram.COMMIT).replace(" --private", ""));
         first.sh("""
             echo '192.0.2.9 nas.home' >>/etc/hosts
             sed -i 's|^    transport:|        - 198.51.100.200\\n&|' /etc/bolabaden/traefik/traefik.yml
             """);
 
         assertThat(first.sh("/run/checkout/helm-free-deploy/upgrade.sh"))
-                .contains("stays in service", "replace outrider traefik", "is up to date");
+                .contains("stays in service", "replace docker-filter haproxy traefik", "is up to date");
         first.sh("rm -r /run/checkout /run/home/helm-free-deploy");
 
         assertThat(whatNamesTheNodes(first).getLast())
                 .containsPattern("forwardedHeaders:\\s+trustedIPs:\\s+- \"10.99.0.11\".*\\s+- 198.51.100.200");
         assertThat(first.sh("docker inspect -f '{{.service}}' bolabaden-traefik-1"))
                 .contains("/plugins-storage", "host.docker.internal=127.0.0.1", "nas.home=192.0.2.9");
+    }
+
+    private static void noHostJoinsUntilBothHaveSaidWhetherTheyArePublic(Host first) {
+        assertThat(first.tries(ADD_SECOND).said()).contains("nothing was changed", "the internet reaches node1");
+        first.sh("/var/lib/bolabaden/bundle/helm-free-deploy/bootstrap.sh --no-input --private");
+
+        Debian.Ended ended = first.tries(ADD_SECOND.replace(" --private", ""));
+
+        assertThat(ended.exit()).as(ended.said()).isEqualTo(2);
+        assertThat(ended.said()).contains("nothing was changed", "Does the internet reach node2");
     }
 
     private static void aHostBehindAFirewallIsRefused(Host first, Host second) {
