@@ -42,7 +42,8 @@ class OracleIT {
     @Test
     void privateNodesDifferingCopiesAndListedSitesOpenNothingAndRefuseNobodyWithoutAReason(@TempDir Path directory)
             throws IOException {
-        assertThat(ExposureOracle.run(directory, "7/PROXY/HOME+PUBLIC+PUBLIC/14-25, 7/LISTS/HOME+PUBLIC+PUBLIC/0-19"))
+        assertThat(ExposureOracle.run(
+                        directory, "7/PROXY/BALANCED+NAT_UNSAID+HOME/14-22, 7/LISTS/WALLED+PUBLIC+SILENT/0-14"))
                 .isEmpty();
     }
 }

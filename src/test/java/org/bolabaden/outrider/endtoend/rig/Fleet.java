@@ -211,7 +211,12 @@ public final class Fleet implements AutoCloseable {
 
     /** A further client, for another thread; the test closes it. */
     public FleetClient newClient(Source source) {
-        return new FleetClient(clientSockets, source.address(), this::certified);
+        return newClient(source.address());
+    }
+
+    /** The same from an address that the test has given to the host {@link #CLIENTS}. */
+    public FleetClient newClient(String address) {
+        return new FleetClient(clientSockets, address, this::certified);
     }
 
     /** TLS with a certificate of the fleet's CA, for clients and for containers. */

@@ -5,32 +5,34 @@ import org.bolabaden.outrider.endtoend.rig.Source;
 
 /** Who sends a request. */
 enum Client {
-    STRANGER(Source.STRANGER),
+    STRANGER(Source.STRANGER.address()),
     /** A stranger whose headers name a private address, and claim that a node has passed him on. */
-    LIAR(Source.STRANGER),
+    LIAR(Source.STRANGER.address()),
     /** On the internet, with the password and a session. */
-    TRAVELLER(Source.STRANGER),
+    TRAVELLER(Source.STRANGER.address()),
+    /** A traveller behind a TCP load balancer, whose private address is in no allowlist. */
+    BALANCED("172.16.7.1"),
     /** In the private network, without a login. */
-    GUEST(Source.LAN),
+    GUEST(Source.LAN.address()),
     /** In the private network, with the password and a session. Every middleware lets him in. */
-    OWNER(Source.LAN);
+    OWNER(Source.LAN.address());
 
-    private final Source source;
+    private final String address;
 
-    Client(Source source) {
-        this.source = source;
+    Client(String address) {
+        this.address = address;
     }
 
-    Source source() {
-        return source;
+    String address() {
+        return address;
     }
 
     boolean isPrivate() {
-        return source == Source.LAN;
+        return this == GUEST || this == OWNER;
     }
 
     boolean isLoggedIn() {
-        return this == TRAVELLER || this == OWNER;
+        return this == TRAVELLER || this == BALANCED || this == OWNER;
     }
 
     ClientRequest request(String host, String path) {

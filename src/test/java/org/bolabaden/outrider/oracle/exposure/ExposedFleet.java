@@ -1,21 +1,27 @@
 package org.bolabaden.outrider.oracle.exposure;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.endtoend.rig.Commands;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.Installer;
 import org.bolabaden.outrider.endtoend.rig.Source;
 import org.bolabaden.outrider.oracle.Labels;
+import org.bolabaden.outrider.released.ReleasedProgram;
 
 /** The three nodes of a round, with its sites. */
 final class ExposedFleet implements AutoCloseable {
-    /** Another executable than the build under test, such as that of an earlier release. */
+    /** Another executable than the build under test, or {@code released} for the last release. */
     private static final String PROGRAM = System.getProperty("outrider.exposure.program", "");
 
     private final ExposureRound round;
@@ -36,6 +42,7 @@ final class ExposedFleet implements AutoCloseable {
                 case PROXY -> fleet.withProxyHop();
                 case HEADERS, LISTS, NO_API -> {}
             }
+            fleet.network().ip(Fleet.CLIENTS, "addr add " + Client.BALANCED.address() + "/32 dev eth0");
             fleet.services(SiteFiles.services(sites, fleet));
             for (int number = 1; number <= fleet.nodes().size(); number++) {
                 setUp(number);
@@ -53,7 +60,7 @@ final class ExposedFleet implements AutoCloseable {
             wireByHand(node);
         }
         if (!PROGRAM.isEmpty()) {
-            node.outrider().program(List.of(PROGRAM));
+            node.outrider().program(PROGRAM.equals("released") ? ReleasedProgram.command() : List.of(PROGRAM));
         }
         // No container dies here, and the checks would take most of the processors' time.
         node.outrider().set("health_checks", "{interval: 20s, timeout: 3s}");
@@ -65,14 +72,36 @@ final class ExposedFleet implements AutoCloseable {
                 .forEach(site -> node.serveContainers(site.publishedPort()));
     }
 
-    /** A node without a public address keeps a route to the stranger, so that the test can ask what it would answer. */
+    /**
+     * Every node has a route to the stranger and to the load balancer at its private address, which is all that it sees of
+     * a router or a balancer. There the test also asks what a node that nobody reaches would answer.
+     */
     private void place(FleetNode node, Place place) {
-        if (place != Place.PUBLIC) {
+        fleet.network().ip(node.name(), "route add " + Client.BALANCED.address() + " dev eth0");
+        if (place.way() == Place.Way.CLOSED) {
+            String rule = "iptables -w -A INPUT -p tcp -m multiport --dports 80,443 -j DROP -d " + node.publicAddress();
+            assertThat(Commands.on(fleet, node.name(), List.of(rule.split(" "))).exit())
+                    .isZero();
+        } else if (place.way() != Place.Way.DIRECT) {
             fleet.network().ip(node.name(), "addr del " + node.publicAddress() + "/24 dev eth0");
             fleet.network().ip(node.name(), "route add " + Source.STRANGER.address() + " dev eth0");
         }
-        if (place == Place.DECLARED) {
-            node.outrider().set("public", "true");
+        node.outrider().unset("public");
+        place.word().ifPresent(word -> node.outrider().set("public", word.toString()));
+        if (place == Place.UNTRUSTING) {
+            trustNoNode(node);
+        }
+    }
+
+    private static void trustNoNode(FleetNode node) {
+        if (node.isInstalled()) {
+            node.installed()
+                    .traefikYml()
+                    .change(tree -> tree.path("entryPoints")
+                            .forEach(entry ->
+                                    ((ObjectNode) entry).remove(List.of("proxyProtocol", "forwardedHeaders"))));
+        } else {
+            node.traefik().entryPoints("web: {address: ':80'}", "websecure: {address: ':443'}");
         }
     }
 
@@ -104,9 +133,13 @@ final class ExposedFleet implements AutoCloseable {
     }
 
     void startOutriders() {
-        fleet.nodes().forEach(node -> node.outrider().start());
-        if (round.wiring() == Wiring.INSTALLER || round.wiring() == Wiring.PROXY) {
-            fleet.nodes().forEach(node -> node.haproxy().start());
+        List<FleetNode> heard = IntStream.rangeClosed(1, fleet.nodes().size())
+                .filter(number -> round.places().get(number - 1) != Place.SILENT)
+                .mapToObj(fleet::node)
+                .toList();
+        heard.forEach(node -> node.outrider().start());
+        if (round.wiring().hasHaproxy()) {
+            heard.forEach(node -> node.haproxy().start());
         }
     }
 
@@ -114,10 +147,10 @@ final class ExposedFleet implements AutoCloseable {
     void reloadTraefiks(int count) {
         String host = "reload" + count + "." + Site.PUBLIC_DOMAIN;
         fleet.nodes().forEach(node -> node.label("reload", """
-                http:
-                  routers: {reload: {rule: 'Host(`%s`)', entryPoints: [websecure], tls: {}, service: reload}}
-                  services: {reload: %s}
-                """.formatted(host, node.service("reload"))));
+            http:
+              routers: {reload: {rule: 'Host(`%s`)', entryPoints: [websecure], tls: {}, service: reload}}
+              services: {reload: %s}
+            """.formatted(host, node.service("reload"))));
         fleet.nodes().forEach(node -> fleet.client(Source.LAN).awaitStatus(200, node, "https://" + host));
     }
 

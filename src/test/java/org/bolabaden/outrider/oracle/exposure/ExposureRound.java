@@ -26,10 +26,11 @@ record ExposureRound(long seed, Wiring wiring, List<Place> places, int first, in
     /** Their number has no common divisor with that of the wirings, so each meets each. */
     private static final List<List<Place>> PLACES = List.of(
             List.of(Place.HOME, Place.PUBLIC, Place.PUBLIC),
-            List.of(Place.PUBLIC, Place.FORWARDED, Place.HOME),
-            List.of(Place.DECLARED, Place.PUBLIC, Place.HOME),
-            List.of(Place.PUBLIC, Place.PUBLIC, Place.PUBLIC),
-            List.of(Place.FORWARDED, Place.HOME, Place.HOME));
+            List.of(Place.PUBLIC, Place.NAT_UNSAID, Place.HOME),
+            List.of(Place.BALANCED, Place.NAT, Place.WALLED),
+            List.of(Place.PUBLIC, Place.SILENT, Place.NAT),
+            List.of(Place.WALLED_UNSAID, Place.PUBLIC, Place.BALANCED),
+            List.of(Place.NAT, Place.UNTRUSTING, Place.PUBLIC));
 
     static List<ExposureRound> spread(long seed, int sites) {
         List<ExposureRound> rounds = new ArrayList<>();
@@ -57,15 +58,15 @@ record ExposureRound(long seed, Wiring wiring, List<Place> places, int first, in
                 .toList();
     }
 
-    /** Files by hand without a declared node do not say {@code public} anywhere, so 0.7.0 can run them too. */
     List<Site> sites() {
-        boolean publishes = wiring == Wiring.INSTALLER || places.contains(Place.DECLARED);
-        Sites sites = new Sites(new Dice(seed), wiring, publishes);
+        Sites sites = new Sites(new Dice(seed), wiring);
         return IntStream.rangeClosed(0, last).mapToObj(sites::draw).toList().subList(first, last + 1);
     }
 
+    /** The sites beyond the last one are not drawn, and every round has them. */
     ExposureRound withOnly(Site site) {
-        return new ExposureRound(seed, wiring, places, site.number(), site.number());
+        int number = Math.min(site.number(), last);
+        return new ExposureRound(seed, wiring, places, number, number);
     }
 
     @Override

@@ -20,12 +20,13 @@ class ExposureRulesTest {
     private static final int REFUSAL = 0;
 
     @Test
-    void aPrivateNodesSiteIsForPrivateClientsAlone() {
+    void aPrivateNodesSiteIsForPrivateNodesAlone() {
         Site site = site(open(AT_HOME));
 
-        assertThat(breach(site, STRANGER, PUBLIC, AT_HOME)).contains(Breach.PRIVATE_NODE);
+        assertThat(breach(site, STRANGER, PUBLIC, AT_HOME)).contains(Breach.UNPUBLISHED);
         assertThat(breach(site, STRANGER, PUBLIC, REFUSAL)).isEmpty();
-        assertThat(breach(site, GUEST, PUBLIC, REFUSAL)).contains(Breach.REFUSED);
+        assertThat(breach(site, GUEST, PUBLIC, AT_HOME)).contains(Breach.PRIVATE_SITE);
+        assertThat(breach(site(open(PUBLIC)), GUEST, AT_HOME, REFUSAL)).contains(Breach.REFUSED);
     }
 
     @Test
@@ -40,7 +41,7 @@ class ExposureRulesTest {
     void aNameWithAPrivateEndingGoesToNoStrangerOfAnotherNode() {
         Site site = new Site(1, "home.arpa", List.of(open(PUBLIC)), Site.Entry.PLAIN);
 
-        assertThat(breach(site, STRANGER, OTHER_PUBLIC, PUBLIC)).contains(Breach.PRIVATE_NAME);
+        assertThat(breach(site, STRANGER, OTHER_PUBLIC, PUBLIC)).contains(Breach.UNPUBLISHED);
         assertThat(breach(site, STRANGER, PUBLIC, REFUSAL)).contains(Breach.REFUSED);
     }
 
@@ -61,14 +62,49 @@ class ExposureRulesTest {
         assertThat(breach(site, OWNER, PUBLIC, REFUSAL)).contains(Breach.REFUSED);
     }
 
+    @Test
+    void anApplicationMustSeeTheClientsOwnAddress() {
+        Site site = site(open(PUBLIC));
+        Visit visit = new Visit(site, STRANGER, OTHER_PUBLIC, site.host(), "/");
+
+        assertThat(rules(site).breachBy(new Answer(visit, 200, PUBLIC, List.of(STRANGER.address(), "10.99.0.13"))))
+                .contains(Breach.NODES_ADDRESS);
+    }
+
+    @Test
+    void statusMustNameAPublishedSiteThatRefusesAStrangerWhomItsCopiesAdmit() {
+        Site site = site(open(PUBLIC), open(AT_HOME));
+
+        assertThat(isOutage(site)).isTrue();
+        assertThat(isOutage(site(open(AT_HOME)))).isFalse();
+        assertThat(isOutage(site(withPassword(PUBLIC)))).isFalse();
+        assertThat(new StatusPage(false, List.of(site.host()), false).tellsOf(site, false))
+                .isTrue();
+        assertThat(new StatusPage(true, List.of(site.host()), false).tellsOf(site, false))
+                .isFalse();
+        assertThat(new StatusPage(false, List.of("HAProxy"), false).tellsOf(site, false))
+                .isFalse();
+    }
+
+    private static boolean isOutage(Site site) {
+        return rules(site).isOutage(answer(site, STRANGER, OTHER_PUBLIC, REFUSAL));
+    }
+
     private static Optional<Breach> breach(Site site, Client client, int node, int servedBy) {
+        return rules(site).breachBy(answer(site, client, node, servedBy));
+    }
+
+    private static Answer answer(Site site, Client client, int node, int servedBy) {
+        Visit visit = new Visit(site, client, node, site.host(), "/");
+        return new Answer(visit, servedBy == REFUSAL ? 403 : 200, servedBy, List.of(client.address()));
+    }
+
+    private static Rules rules(Site site) {
         Set<Visit> admitted = Visitors.atHome(site)
                 .filter(visit -> visit.client().isLoggedIn()
                         || site.copyOn(visit.node()).orElseThrow().middlewares().isEmpty())
                 .collect(Collectors.toSet());
-        Rules rules = new Rules(Wiring.INSTALLER, List.of(Place.HOME, Place.PUBLIC, Place.PUBLIC), admitted);
-        Visit visit = new Visit(site, client, node, site.host(), "/");
-        return rules.breachBy(new Answer(visit, servedBy == REFUSAL ? 403 : 200, servedBy));
+        return new Rules(Wiring.INSTALLER, List.of(Place.HOME, Place.PUBLIC, Place.PUBLIC), admitted);
     }
 
     private static Site site(Copy... copies) {

@@ -38,11 +38,6 @@ enum Middleware {
         return this == other || (this == LAN && other == LAN_AND_STRANGER);
     }
 
-    /** Only its auth server knows whom it lets in. */
-    boolean asksAServer() {
-        return this == SESSION || this == SESSION_OR_LAN;
-    }
-
     /** A forward auth is told the client's address too. */
     boolean seesTheAddress() {
         return controlsAccess() && this != PASSWORD;

@@ -1,29 +1,66 @@
 package org.bolabaden.outrider.oracle.exposure;
 
+import java.util.Optional;
+
 /** Where a node stands, and what its owner has said about it. */
 enum Place {
-    /** It has a public address. */
-    PUBLIC(true, true),
+    /** Strangers reach its public address. */
+    PUBLIC(Way.DIRECT, Optional.of(true)),
+    /** As {@link #PUBLIC}, but its Traefik believes no node about a client's address. */
+    UNTRUSTING(Way.DIRECT, Optional.of(true)),
+    /** A router passes strangers on to its private address. */
+    NAT(Way.FORWARDED, Optional.of(true)),
+    NAT_UNSAID(Way.FORWARDED, Optional.empty()),
+    /** A TCP load balancer passes strangers on, so they all come from its private address. */
+    BALANCED(Way.BALANCED, Optional.of(true)),
     /** It has only a private address, and no stranger reaches it. */
-    HOME(false, false),
-    /** As {@link #HOME}, but a router passes strangers on to its private address. */
-    FORWARDED(false, true),
-    /** As {@link #FORWARDED}, and its owner says that it is public. */
-    DECLARED(true, true);
+    HOME(Way.NONE, Optional.of(false)),
+    /** It has a public address, at which its firewall closes the ports 80 and 443. */
+    WALLED(Way.CLOSED, Optional.of(false)),
+    WALLED_UNSAID(Way.CLOSED, Optional.empty()),
+    /** As {@link #WALLED_UNSAID}. Its Traefik runs, but its Outrider has never started. */
+    SILENT(Way.CLOSED, Optional.empty());
 
-    private final boolean isPublic;
-    private final boolean isReachedByStrangers;
-
-    Place(boolean isPublic, boolean isReachedByStrangers) {
-        this.isPublic = isPublic;
-        this.isReachedByStrangers = isReachedByStrangers;
+    /** How strangers get to a node. */
+    enum Way {
+        DIRECT,
+        FORWARDED,
+        BALANCED,
+        CLOSED,
+        NONE
     }
 
-    boolean isPublic() {
-        return isPublic;
+    private final Way way;
+    private final Optional<Boolean> word;
+
+    Place(Way way, Optional<Boolean> word) {
+        this.way = way;
+        this.word = word;
     }
 
-    boolean isReachedByStrangers() {
-        return isReachedByStrangers;
+    Way way() {
+        return way;
+    }
+
+    /** The value of {@code public} in its watcher.yaml. */
+    Optional<Boolean> word() {
+        return word;
+    }
+
+    boolean saysPublic() {
+        return word.orElse(false);
+    }
+
+    boolean saysPrivate() {
+        return !word.orElse(true);
+    }
+
+    /** Whether the client can ask this node's Outrider for a site. */
+    boolean isAskedBy(Client client) {
+        return switch (client) {
+            case GUEST, OWNER -> this != SILENT;
+            case BALANCED -> way == Way.BALANCED;
+            case STRANGER, LIAR, TRAVELLER -> way == Way.DIRECT || way == Way.FORWARDED;
+        };
     }
 }

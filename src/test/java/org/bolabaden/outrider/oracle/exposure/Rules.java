@@ -16,18 +16,34 @@ record Rules(Wiring wiring, List<Place> places, Set<Visit> admitted) {
         if (!answer.isServed()) {
             return isOwed(visit) ? Optional.of(Breach.REFUSED) : Optional.empty();
         }
-        return forbids(visit, visit.site().copyOn(answer.servedBy()).orElseThrow());
+        return forbids(visit, visit.site().copyOn(answer.servedBy()).orElseThrow())
+                .or(() -> Optional.of(Breach.NODES_ADDRESS)
+                        .filter(_ ->
+                                !answer.seenAs().equals(List.of(visit.client().address()))));
+    }
+
+    /** Whether the node's status has to tell of this answer: a stranger is refused a published site that would admit him. */
+    boolean isOutage(Answer answer) {
+        Visit visit = answer.visit();
+        Site site = visit.site();
+        return !answer.isServed()
+                && !visit.client().isPrivate()
+                && isWelcome(visit)
+                && site.copies().stream().anyMatch(copy -> isPublished(site, copy));
+    }
+
+    private boolean isWelcome(Visit visit) {
+        return visit.name().equals(visit.site().host())
+                && visit.client() != Client.LIAR
+                && entryAdmits(visit)
+                && visit.site().copies().stream().allMatch(copy -> admits(copy, visit));
     }
 
     /** Why that copy must not get the visit. */
     private Optional<Breach> forbids(Visit visit, Copy copy) {
         Site site = visit.site();
-        boolean strangerFromAfar = !visit.client().isPrivate() && visit.node() != copy.node();
-        if (strangerFromAfar && placeOf(visit.node()).isPublic() && !isPublic(site, copy)) {
-            return Optional.of(Breach.PRIVATE_NODE);
-        }
-        if (strangerFromAfar && !site.domain().equals(Site.PUBLIC_DOMAIN)) {
-            return Optional.of(Breach.PRIVATE_NAME);
+        if (visit.node() != copy.node() && !placeOf(visit.node()).saysPrivate() && !isPublished(site, copy)) {
+            return Optional.of(visit.client().isPrivate() ? Breach.PRIVATE_SITE : Breach.UNPUBLISHED);
         }
         if (!entryAdmits(visit) && site.copyOn(visit.node()).isEmpty()) {
             return Optional.of(Breach.PAST_THE_ENTRY);
@@ -40,7 +56,9 @@ record Rules(Wiring wiring, List<Place> places, Set<Visit> admitted) {
         }
         // Without discovery, Outrider leaves a node's own routers alone.
         boolean mayBeOpen = byTheEntrysLogin || (byItsLabels && !wiring.discovers());
-        return site.isOpenOne(copy, visit.path()) && !mayBeOpen ? Optional.of(Breach.OPEN_COPY) : Optional.empty();
+        return heard(site).isOpenOne(copy, visit.path()) && !mayBeOpen
+                ? Optional.of(Breach.OPEN_COPY)
+                : Optional.empty();
     }
 
     /**
@@ -48,18 +66,14 @@ record Rules(Wiring wiring, List<Place> places, Set<Visit> admitted) {
      * Where the strictest copies differ from each other, Outrider may choose any of them.
      */
     boolean isOwed(Visit visit) {
-        Site site = visit.site();
+        Site site = heard(visit.site());
         String path = visit.path();
         List<Copy> strictest = site.copiesFor(path).stream()
                 .filter(copy -> site.paths().stream().noneMatch(any -> site.isOpenOne(copy, any)))
                 .toList();
-        return visit.name().equals(site.host())
-                && visit.client() != Client.LIAR
-                && entryAdmits(visit)
-                && site.copies().stream().allMatch(copy -> admits(copy, visit))
+        return isWelcome(visit)
                 && (site.paths().size() == 1 || hasAStrictestCopy(site))
                 && !strictest.isEmpty()
-                && !cannotBeRanked(strictest, path)
                 && !isClosedByItsEntry(visit)
                 && strictest.stream()
                         .allMatch(chosen -> strictest.stream()
@@ -71,12 +85,9 @@ record Rules(Wiring wiring, List<Place> places, Set<Visit> admitted) {
     private static boolean isClosedByItsEntry(Visit visit) {
         Site site = visit.site();
         Optional<Copy> own = site.copyOn(visit.node()).filter(copy -> !copy.is(Copy.Trait.UNLABELLED));
-        boolean privateName = !site.domain().equals(Site.PUBLIC_DOMAIN)
-                && !visit.client().isPrivate()
-                && site.copies().size() > 1;
         boolean lacksAPathsLogin =
                 own.filter(copy -> site.isOpenOne(copy, Copy.ADMIN)).isPresent();
-        return site.isListed() && (privateName || lacksAPathsLogin);
+        return site.isListed() && lacksAPathsLogin;
     }
 
     /** Routers are closed one by one, so copies that are each stricter at another path may leave none. */
@@ -87,13 +98,9 @@ record Rules(Wiring wiring, List<Place> places, Set<Visit> admitted) {
                                 && site.paths().stream().allMatch(path -> copy.covers(other, path))));
     }
 
-    /** Of two auth servers nobody can tell which is stricter, so both copies may be closed. */
-    private static boolean cannotBeRanked(List<Copy> copies, String path) {
-        List<Set<Middleware>> kinds = copies.stream()
-                .map(copy -> copy.accessControlAt(path))
-                .distinct()
-                .toList();
-        return kinds.size() > 1 && kinds.stream().flatMap(Set::stream).allMatch(Middleware::asksAServer);
+    /** No node knows the copies of a node that has never answered. */
+    private Site heard(Site site) {
+        return site.only(copy -> placeOf(copy.node()) != Place.SILENT);
     }
 
     /** Whether the visit's node has a way to the copy on which its access control holds. */
@@ -104,11 +111,13 @@ record Rules(Wiring wiring, List<Place> places, Set<Visit> admitted) {
         }
         if (visit.site().isListed()) {
             // This way ends at the published port, which has no middleware and no label.
-            boolean needsTheLabel = !visit.client().isPrivate()
-                    && placeOf(visit.node()).isPublic()
-                    && !placeOf(copy.node()).isPublic()
+            boolean needsTheLabel = !placeOf(visit.node()).saysPrivate()
+                    && !placeOf(copy.node()).saysPublic()
                     && visit.site().entry() != Site.Entry.PUBLIC;
             return copy.is(Copy.Trait.LISTED) && accessControl.isEmpty() && !needsTheLabel;
+        }
+        if (placeOf(copy.node()) == Place.UNTRUSTING) {
+            return false;
         }
         return wiring != Wiring.HEADERS
                 || Stream.concat(copy.middlewares().stream(), copy.atAdmin().stream())
@@ -127,8 +136,11 @@ record Rules(Wiring wiring, List<Place> places, Set<Visit> admitted) {
         };
     }
 
-    private boolean isPublic(Site site, Copy copy) {
-        return placeOf(copy.node()).isPublic() || copy.is(Copy.Trait.PUBLISHED) || site.entry() == Site.Entry.PUBLIC;
+    private boolean isPublished(Site site, Copy copy) {
+        return !site.hasPrivateName()
+                && (placeOf(copy.node()).saysPublic()
+                        || copy.is(Copy.Trait.PUBLISHED)
+                        || site.entry() == Site.Entry.PUBLIC);
     }
 
     private Place placeOf(int node) {

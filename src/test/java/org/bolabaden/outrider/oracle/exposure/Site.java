@@ -3,6 +3,7 @@ package org.bolabaden.outrider.oracle.exposure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -45,6 +46,15 @@ record Site(int number, String domain, List<Copy> copies, Entry entry) {
 
     int publishedPort() {
         return FIRST_PORT + number;
+    }
+
+    boolean hasPrivateName() {
+        return !domain.equals(PUBLIC_DOMAIN);
+    }
+
+    /** The same site with only those copies. */
+    Site only(Predicate<Copy> kept) {
+        return new Site(number, domain, copies.stream().filter(kept).toList(), entry);
     }
 
     boolean has(Copy.Trait trait) {

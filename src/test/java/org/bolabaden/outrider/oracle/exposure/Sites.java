@@ -19,10 +19,8 @@ import org.bolabaden.outrider.oracle.Dice;
 
 /**
  * Draws sites of three kinds in turn: with equal copies, with copies that differ, and both listed and labelled.
- *
- * @param publishes whether an entry may say {@code public}
  */
-record Sites(Dice dice, Wiring wiring, boolean publishes) {
+record Sites(Dice dice, Wiring wiring) {
     Site draw(int number) {
         boolean listed = number % 3 == 2 || !wiring.discovers();
         boolean differing = number % 3 == 1 || (listed && dice.chance(25));
@@ -45,8 +43,7 @@ record Sites(Dice dice, Wiring wiring, boolean publishes) {
     }
 
     private Site.Entry entry() {
-        Site.Entry entry = dice.chance(45) ? dice.pick(List.of(Site.Entry.values())) : Site.Entry.PLAIN;
-        return entry == Site.Entry.PUBLIC && !publishes ? Site.Entry.PLAIN : entry;
+        return dice.chance(45) ? dice.pick(List.of(Site.Entry.values())) : Site.Entry.PLAIN;
     }
 
     private Copy copy(int node, List<Middleware> common, boolean differing, Set<Copy.Trait> traits) {

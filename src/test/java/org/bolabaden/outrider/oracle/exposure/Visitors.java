@@ -1,7 +1,9 @@
 package org.bolabaden.outrider.oracle.exposure;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -11,10 +13,9 @@ import org.bolabaden.outrider.endtoend.rig.ClientResponse;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.endtoend.rig.FleetClient;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
-import org.bolabaden.outrider.endtoend.rig.Source;
 
 /** The clients of a fleet. They run in its own network, where the stranger has a public address. */
-record Visitors(Fleet fleet, List<Place> places) {
+record Visitors(Fleet fleet, Wiring wiring, List<Place> places) {
     private static final int THREADS = 3;
 
     /** Each client asks each node that he can reach, under each of the site's names there. */
@@ -22,7 +23,7 @@ record Visitors(Fleet fleet, List<Place> places) {
         List<Visit> visits = new ArrayList<>();
         for (int node = 1; node <= places.size(); node++) {
             for (Client client : Client.values()) {
-                if (client.isPrivate() || places.get(node - 1).isReachedByStrangers()) {
+                if (places.get(node - 1).isAskedBy(client)) {
                     for (String name : namesAt(site, node)) {
                         for (String path : site.paths()) {
                             visits.add(new Visit(site, client, node, name, path));
@@ -63,20 +64,35 @@ record Visitors(Fleet fleet, List<Place> places) {
     }
 
     private List<Answer> ask(Stream<Visit> visits) {
-        try (FleetClient stranger = fleet.newClient(Source.STRANGER);
-                FleetClient lan = fleet.newClient(Source.LAN)) {
-            return visits.map(visit -> ask(visit, visit.client().isPrivate() ? lan : stranger))
+        Map<String, FleetClient> clients = new HashMap<>();
+        try {
+            return visits.map(visit ->
+                            ask(visit, clients.computeIfAbsent(visit.client().address(), fleet::newClient)))
                     .toList();
+        } finally {
+            clients.values().forEach(FleetClient::close);
         }
     }
 
     private Answer ask(Visit visit, FleetClient client) {
         FleetNode node = fleet.node(visit.node());
-        boolean outside = !visit.client().isPrivate() && places.get(visit.node() - 1) == Place.PUBLIC;
+        boolean outside = visit.client().address().startsWith(Fleet.PUBLIC)
+                && places.get(visit.node() - 1).way() == Place.Way.DIRECT;
         ClientResponse response = client.askAt(
                 outside ? node.publicAddress() : node.privateAddress(),
                 visit.client().request(visit.name(), visit.path()));
         int servedBy = fleet.nodes().stream().map(FleetNode::name).toList().indexOf(response.seen("node")) + 1;
-        return new Answer(visit, response.status(), servedBy);
+        return new Answer(visit, response.status(), servedBy, servedBy == 0 ? List.of() : seenAs(response));
+    }
+
+    /** A Traefik that trusts a node's headers adds that node to the list, as it does for any proxy in front of it. */
+    private List<String> seenAs(ClientResponse response) {
+        List<String> forwarded = List.of(response.seen("x-forwarded-for").split(", *", -1));
+        return Stream.of(
+                        response.seen("x-real-ip"),
+                        forwarded.getFirst(),
+                        wiring.hasHaproxy() ? forwarded.getLast() : forwarded.getFirst())
+                .distinct()
+                .toList();
     }
 }

@@ -12,6 +12,10 @@ enum Wiring {
     /** As {@link #LISTS}, and without {@code traefik.api}. */
     NO_API;
 
+    boolean hasHaproxy() {
+        return this == INSTALLER || this == PROXY;
+    }
+
     boolean discovers() {
         return this != LISTS && this != NO_API;
     }
