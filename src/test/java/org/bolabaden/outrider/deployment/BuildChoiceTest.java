@@ -47,13 +47,13 @@ class BuildChoiceTest {
     /** Runs the check of memory and disk alone, which takes a tenth of the time. */
     private Ended check(int available) {
         return run(available, """
-            HERE=$PWD/helm-free-deploy
-            for part in messages settings containers checks; do . $HERE/lib/$part.sh; done
-            SETTINGS=([PROFILES]=edge [OUTRIDER_BUILD]=${BUILD:-auto} [OUTRIDER_IMAGE]=${IMAGE:-})
-            check_capacity
-            echo "cap: $MEMORY_CAP"
-            exit $FAILED
-            """);
+                HERE=$PWD/helm-free-deploy
+                for part in messages settings containers checks; do . $HERE/lib/$part.sh; done
+                SETTINGS=([PROFILES]=edge [OUTRIDER_BUILD]=${BUILD:-auto} [OUTRIDER_IMAGE]=${IMAGE:-})
+                check_capacity
+                echo "cap: $MEMORY_CAP"
+                exit $FAILED
+                """);
     }
 
     private Ended run(int available, String script) {

@@ -26,16 +26,16 @@ import org.bolabaden.outrider.support.process.Programs;
 final class InstallerHosts implements AutoCloseable {
     /** Makes the first node of a fleet. Its certificate authority is a closed port. */
     static final String BOOTSTRAP =
-            "/run/checkout/helm-free-deploy/bootstrap.sh --no-input --private --domain example.org --email"
-                    + " admin@example.org --authority https://localhost:9/directory --image example.org/outrider-edge:1";
+            "/run/checkout/helm-free-deploy/bootstrap.sh --no-input --private --domain example.org"
+                    + " --email admin@example.org --authority https://localhost:9/directory --image example.org/outrider-edge:1";
 
     /** Has a node publish a fixed address. Its name server is a closed port. */
     static final String PUBLISH = """
-        echo 'key "outrider" { algorithm hmac-sha256; secret "b3V0cmlkZXIncyBrZXkgZm9yIGEgdGVzdCBvZiBETlM="; };' >/run/dns_key
-        install -m 640 /run/dns_key /etc/bolabaden/secrets; chgrp 65532 /etc/bolabaden/secrets/dns_key
-        echo 'dns: {provider: rfc2136, server: "127.0.0.1:9", zone: example.org, key_file: /etc/bolabaden/secrets/dns_key,
-          names: [example.org], address: {static: [198.51.100.11, "2001:db8::11"]}}' >>/etc/bolabaden/watcher.yaml
-        """;
+            echo 'key "outrider" { algorithm hmac-sha256; secret "b3V0cmlkZXIncyBrZXkgZm9yIGEgdGVzdCBvZiBETlM="; };' >/run/dns_key
+            install -m 640 /run/dns_key /etc/bolabaden/secrets; chgrp 65532 /etc/bolabaden/secrets/dns_key
+            echo 'dns: {provider: rfc2136, server: "127.0.0.1:9", zone: example.org, key_file: /etc/bolabaden/secrets/dns_key,
+              names: [example.org], address: {static: [198.51.100.11, "2001:db8::11"]}}' >>/etc/bolabaden/watcher.yaml
+            """;
 
     private final Path directory;
     private final Path key;

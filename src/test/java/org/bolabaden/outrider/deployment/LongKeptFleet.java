@@ -42,15 +42,15 @@ class LongKeptFleet {
 
     private static void anotherNodeUpgradesAllThoughOneHasAnOnlyCopy(Host first, Host second) {
         first.sh("""
-            echo 'tcp: {ssh: {port: 2200, backends: ["node1.example.org:22"]}}' >>/etc/bolabaden/services.yaml
-            echo 'services: {haproxy: {labels: {ours: "yes"}}}' >/etc/bolabaden/compose.override.yaml
-            /run/home/helm-free-deploy/bootstrap.sh
-            """);
+                echo 'tcp: {ssh: {port: 2200, backends: ["node1.example.org:22"]}}' >>/etc/bolabaden/services.yaml
+                echo 'services: {haproxy: {labels: {ours: "yes"}}}' >/etc/bolabaden/compose.override.yaml
+                /run/home/helm-free-deploy/bootstrap.sh
+                """);
 
         String said = second.sh("""
-            docker import build-2 example.org/outrider-edge:2
-            /run/checkout/helm-free-deploy/upgrade.sh --fleet --image example.org/outrider-edge:2
-            """);
+                docker import build-2 example.org/outrider-edge:2
+                /run/checkout/helm-free-deploy/upgrade.sh --fleet --image example.org/outrider-edge:2
+                """);
 
         assertThat(said)
                 .containsSubsequence(
@@ -59,10 +59,10 @@ class LongKeptFleet {
                         "node1.example.org stays in service",
                         "all nodes have");
         assertThat(first.sh("""
-            rm -r /run/home/helm-free-deploy
-            outrider node sync >/dev/null
-            cat /etc/bolabaden/{node.env,compose.override.yaml}; ls /var/lib/bolabaden
-            """)).contains("outrider-edge:2", "ours").doesNotContain("incoming");
+                rm -r /run/home/helm-free-deploy
+                outrider node sync >/dev/null
+                cat /etc/bolabaden/{node.env,compose.override.yaml}; ls /var/lib/bolabaden
+                """)).contains("outrider-edge:2", "ours").doesNotContain("incoming");
     }
 
     private static void aNodeWhoseAddressIsGoneGetsANewOne(Host first, Host second) {
@@ -107,9 +107,9 @@ class LongKeptFleet {
         for (Host host : hosts) {
             InstallerHosts.eventually(() -> host.sh("outrider peers"));
             assertThat(host.sh("""
-                cd /etc/bolabaden; cat node.env watcher.yaml services.yaml ssh-targets
-                docker inspect -f '{{.Settings}}' bolabaden-traefik-1
-                """)).contains(address).doesNotContain(former);
+                    cd /etc/bolabaden; cat node.env watcher.yaml services.yaml ssh-targets
+                    docker inspect -f '{{.Settings}}' bolabaden-traefik-1
+                    """)).contains(address).doesNotContain(former);
         }
     }
 }

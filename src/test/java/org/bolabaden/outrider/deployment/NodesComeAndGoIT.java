@@ -19,13 +19,13 @@ class NodesComeAndGoIT {
     private static final String ADD_SECOND = "outrider node add ssh://root@10.99.0.12:2222 --private";
     private static final String ADD_THIRD = "outrider node add root@10.99.0.13 --private";
     private static final String WHAT_IS_INSTALLED = """
-        docker ps -a --format '{{.Names}}'
-        docker images --format '{{.Repository}}' | grep ^outrider || true
-        find /etc/bolabaden /var/lib/bolabaden -name 'kept-*' -prune -o ! -type d -print 2>/dev/null || true
-        find /usr/local/bin /etc/sysctl.d -name '*outrider*'
-        find /etc/systemd -name 'outrider-guard*'
-        nft list tables | grep outrider || true
-        """;
+            docker ps -a --format '{{.Names}}'
+            docker images --format '{{.Repository}}' | grep ^outrider || true
+            find /etc/bolabaden /var/lib/bolabaden -name 'kept-*' -prune -o ! -type d -print 2>/dev/null || true
+            find /usr/local/bin /etc/sysctl.d -name '*outrider*'
+            find /etc/systemd -name 'outrider-guard*'
+            nft list tables | grep outrider || true
+            """;
 
     @Test
     void hostsJoinAndLeaveAliveOrDead(@TempDir Path directory) {
@@ -54,9 +54,9 @@ class NodesComeAndGoIT {
     private static void aNodeOfTheReleaseIsUpgraded(Host first) {
         first.sh(first.bootstrapOf(ReleasedProgram.COMMIT).replace(" --private", ""));
         first.sh("""
-            echo '192.0.2.9 nas.home' >>/etc/hosts
-            sed -i 's|^    transport:|        - 198.51.100.200\\n&|' /etc/bolabaden/traefik/traefik.yml
-            """);
+                echo '192.0.2.9 nas.home' >>/etc/hosts
+                sed -i 's|^    transport:|        - 198.51.100.200\\n&|' /etc/bolabaden/traefik/traefik.yml
+                """);
 
         assertThat(first.sh("/run/checkout/helm-free-deploy/upgrade.sh"))
                 .contains("stays in service", "replace docker-filter haproxy traefik", "is up to date");
@@ -166,12 +166,12 @@ class NodesComeAndGoIT {
         third.sh("touch /run/docker/hold");
 
         String said = first.sh("""
-            set -m
-            %s &
-            until ssh 10.99.0.13 test -e /run/docker/held; do kill -0 $!; sleep 0.5; done
-            kill -INT -- -$!
-            wait $! || echo "exit $?"
-            """.formatted(ADD_THIRD));
+                set -m
+                %s &
+                until ssh 10.99.0.13 test -e /run/docker/held; do kill -0 $!; sleep 0.5; done
+                kill -INT -- -$!
+                wait $! || echo "exit $?"
+                """.formatted(ADD_THIRD));
         assertThat(said).contains("stopped half-way", "exit 130").doesNotContain("is a node");
         third.sh("rm /run/docker/hold");
 

@@ -22,21 +22,21 @@ class OtherHostsTest {
             + " --email admin@example.org --name node1.example.org --address 127.0.0.1 --authority https://localhost/dir";
     /** The build alone, which takes a tenth of the time. */
     private static final String BUILD = """
-        set -uo pipefail
-        HERE=$PWD/helm-free-deploy DOMAIN=example.org ACME_EMAIL=admin@example.org NODE=node1 NODE_ADDRESS=127.0.0.1
-        for part in messages settings files containers; do . $HERE/lib/$part.sh; done
-        settle /nowhere no
-        TMPDIR=/run draft_compose_env
-        must "no image" build_images
-        """;
+            set -uo pipefail
+            HERE=$PWD/helm-free-deploy DOMAIN=example.org ACME_EMAIL=admin@example.org NODE=node1 NODE_ADDRESS=127.0.0.1
+            for part in messages settings files containers; do . $HERE/lib/$part.sh; done
+            settle /nowhere no
+            TMPDIR=/run draft_compose_env
+            must "no image" build_images
+            """;
 
     private static final String OLD_PROCESSOR = """
-        start*) if grep ^create ../calls | tail -n 1 | grep -q ubi9; then echo 'no x86-64-v2' >&2; exit 127; fi ;;
-        """;
+            start*) if grep ^create ../calls | tail -n 1 | grep -q ubi9; then echo 'no x86-64-v2' >&2; exit 127; fi ;;
+            """;
     private static final String OLD_BUILDX = """
-        'buildx version') echo github.com/docker/buildx v0.12.1 0000000; exit ;;
-        compose*' build '*) echo 'compose build requires buildx 0.17.0 or later' >&2; exit 1 ;;
-        """;
+            'buildx version') echo github.com/docker/buildx v0.12.1 0000000; exit ;;
+            compose*' build '*) echo 'compose build requires buildx 0.17.0 or later' >&2; exit 1 ;;
+            """;
 
     @TempDir
     Path directory;
@@ -75,11 +75,11 @@ class OtherHostsTest {
     @Test
     void aHostWithAnOldProcessorAnOldBuildxAndRockysSudoBecomesANode() {
         Ended ended = on(OLD_PROCESSOR + OLD_BUILDX, """
-            echo 'Defaults    secure_path = /sbin:/bin:/usr/sbin:/usr/bin' >/etc/sudoers
-            %s
-            "$(PATH=/sbin:/bin:/usr/sbin:/usr/bin command -v outrider)" uninstall --yes --purge
-            test ! -L /usr/bin/outrider
-            """.formatted(INSTALL));
+                echo 'Defaults    secure_path = /sbin:/bin:/usr/sbin:/usr/bin' >/etc/sudoers
+                %s
+                "$(PATH=/sbin:/bin:/usr/sbin:/usr/bin command -v outrider)" uninstall --yes --purge
+                test ! -L /usr/bin/outrider
+                """.formatted(INSTALL));
 
         ended.assertExit(0);
         assertThat(ended.said())

@@ -25,9 +25,9 @@ class RestoredWithRedisIT {
             Host first = hosts.up(1).withUutils("trixie");
             Host second = hosts.up(2).withUutils("trixie");
             Host spare = hosts.up(3).withUutils("sid");
-            first.sh(BOOTSTRAP
-                    + "; outrider node add root@10.99.0.12 --private; ssh 10.99.0.12 outrider backup -"
-                    + " >/run/node2.tar.gz");
+            first.sh(
+                    BOOTSTRAP
+                            + "; outrider node add root@10.99.0.12 --private; ssh 10.99.0.12 outrider backup - >/run/node2.tar.gz");
             first.sh(REDIS_ON);
             second.sh(REDIS_ON);
             eventually(() ->
@@ -55,11 +55,11 @@ class RestoredWithRedisIT {
             Host host = hosts.up(1).withUutils("trixie");
 
             assertThat(host.sh(BOOTSTRAP + " --no-start --profiles 'edge redis'\n" + """
-                outrider backup /run/node.tar.gz
-                outrider uninstall --yes --purge
-                /run/checkout/helm-free-deploy/restore.sh /run/node.tar.gz --no-start --set PROFILES=edge
-                test ! -e /var/lib/bolabaden/sentinel/sentinel.conf
-                """))
+                    outrider backup /run/node.tar.gz
+                    outrider uninstall --yes --purge
+                    /run/checkout/helm-free-deploy/restore.sh /run/node.tar.gz --no-start --set PROFILES=edge
+                    test ! -e /var/lib/bolabaden/sentinel/sentinel.conf
+                    """))
                     .contains("Redis' data stays in the backup");
         }
     }

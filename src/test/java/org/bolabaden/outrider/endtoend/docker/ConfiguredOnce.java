@@ -26,35 +26,35 @@ class ConfiguredOnce {
     private static final String SHARED = "/etc/bolabaden/traefik/dynamic/shared.yaml";
     private static final String STATIC = "/etc/bolabaden/traefik/traefik.yml";
     private static final String EDITS = """
-        cd /etc/bolabaden
-        echo %s | install -m 640 -g 65532 /dev/stdin secrets/phone
-        echo 'notify: [{name: phone, ntfy: {url_file: secrets/phone}}]' >>watcher.yaml
-        echo "ann:$(openssl passwd -apr1 sesame)" >traefik/users
-        cat >traefik/dynamic/shared.yaml <<END
-        http:
-          middlewares:
-            gate: {basicAuth: {usersFile: /etc/traefik/users}}
-            stamp: {headers: {customResponseHeaders: {X-Stamp: first}}}
-        END
-        sed -i 's/tls: {}}/tls: {}, middlewares: [gate@file]}/' traefik/traefik.yml
-        """;
+            cd /etc/bolabaden
+            echo %s | install -m 640 -g 65532 /dev/stdin secrets/phone
+            echo 'notify: [{name: phone, ntfy: {url_file: secrets/phone}}]' >>watcher.yaml
+            echo "ann:$(openssl passwd -apr1 sesame)" >traefik/users
+            cat >traefik/dynamic/shared.yaml <<END
+            http:
+              middlewares:
+                gate: {basicAuth: {usersFile: /etc/traefik/users}}
+                stamp: {headers: {customResponseHeaders: {X-Stamp: first}}}
+            END
+            sed -i 's/tls: {}}/tls: {}, middlewares: [gate@file]}/' traefik/traefik.yml
+            """;
     // No image has an sshd, so the container passes its port 22 on to that of its host.
     private static final String GIT = """
-        name: git
-        services:
-          git:
-            image: stand-in/haproxy
-            restart: always
-            entrypoint: [sh, -c, 'printf "listen ssh\\n bind :22\\n maxconn 50\\n server host 10.8.0.1:22\\n" >/tmp/cfg; exec haproxy -n 99 -f /tmp/cfg']
-            ports: ["10.8.0.1:12222:22"]
-            labels: {outrider.tcp.public: "2222:22"}
-        """;
+            name: git
+            services:
+              git:
+                image: stand-in/haproxy
+                restart: always
+                entrypoint: [sh, -c, 'printf "listen ssh\\n bind :22\\n maxconn 50\\n server host 10.8.0.1:22\\n" >/tmp/cfg; exec haproxy -n 99 -f /tmp/cfg']
+                ports: ["10.8.0.1:12222:22"]
+                labels: {outrider.tcp.public: "2222:22"}
+            """;
 
     // Three hosts share this machine, and each would start a JVM every ten seconds.
     static final String LIGHT_HEALTH_CHECK = """
-        echo 'services: {outrider: {healthcheck: {test: [CMD, bash, -c, ": </dev/tcp/${NODE_ADDRESS}/9180"]}}}' \
-        >/etc/bolabaden/compose.override.yaml
-        """;
+            echo 'services: {outrider: {healthcheck: {test: [CMD, bash, -c, ": </dev/tcp/${NODE_ADDRESS}/9180"]}}}' \
+            >/etc/bolabaden/compose.override.yaml
+            """;
 
     private static DockerHosts hosts;
     private static Reader reader;
@@ -177,9 +177,9 @@ class ConfiguredOnce {
         for (DockerHost node : nodes) {
             assertWiki(node, "first");
             eventually(() -> assertThat(asClient("""
-                GIT_SSH_COMMAND='ssh -F none -i %1$s/hosts/ssh/root -o UserKnownHostsFile=%1$s/hosts/ssh/known_hosts -o BatchMode=yes' \
-                git ls-remote ssh://root@%2$s:2222%1$s/outrider HEAD
-                """.formatted(hosts.directory(), publicAddress(node))))
+                    GIT_SSH_COMMAND='ssh -F none -i %1$s/hosts/ssh/root -o UserKnownHostsFile=%1$s/hosts/ssh/known_hosts -o BatchMode=yes' \
+                    git ls-remote ssh://root@%2$s:2222%1$s/outrider HEAD
+                    """.formatted(hosts.directory(), publicAddress(node))))
                     .containsPattern("[0-9a-f]{40}\tHEAD"));
             assertThat(asClient(": </dev/tcp/" + publicAddress(node) + "/5432")).contains("refused");
             node.sh(": </dev/tcp/" + node.address() + "/5432");

@@ -71,8 +71,8 @@ class OneCommandAHost {
     }
 
     private static String trustedBy(DockerHost node) {
-        return node.sh("docker exec bolabaden-traefik-1 cat /etc/traefik/traefik.yml; cat /etc/bolabaden/node.env"
-                + " /etc/bolabaden/services.yaml");
+        return node.sh(
+                "docker exec bolabaden-traefik-1 cat /etc/traefik/traefik.yml; cat /etc/bolabaden/node.env /etc/bolabaden/services.yaml");
     }
 
     /** Does that while 500 requests a second come to the first three nodes, none of which may fail. */
@@ -192,11 +192,11 @@ class OneCommandAHost {
         }
         String token = node(1).sh("cat /etc/bolabaden/secrets/peers_token").strip();
         assertThat(node(4).sh("""
-            docker ps -aq; docker images -q 'outrider*'
-            find /etc/bolabaden /var/lib/bolabaden -mindepth 1 -maxdepth 1 ! -name 'kept-*'
-            find /usr/local/bin /etc/sysctl.d -name '*outrider*'
-            grep -rl -e %s /var/lib/bolabaden || true
-            """.formatted(token))).isEmpty();
+                docker ps -aq; docker images -q 'outrider*'
+                find /etc/bolabaden /var/lib/bolabaden -mindepth 1 -maxdepth 1 ! -name 'kept-*'
+                find /usr/local/bin /etc/sysctl.d -name '*outrider*'
+                grep -rl -e %s /var/lib/bolabaden || true
+                """.formatted(token))).isEmpty();
     }
 
     @Test
@@ -219,8 +219,8 @@ class OneCommandAHost {
     @Test
     @Order(7)
     void anEditOnAnyNodeIsServedByAll() {
-        node(4).sh("echo 'http: {edited.example.org: {backends: [\"node1.example.org:80\"]}}'"
-                + " >>/etc/bolabaden/services.yaml");
+        node(4).sh(
+                        "echo 'http: {edited.example.org: {backends: [\"node1.example.org:80\"]}}' >>/etc/bolabaden/services.yaml");
 
         await().atMost(TIMEOUT)
                 .until(() -> NODES.stream()
@@ -235,10 +235,10 @@ class OneCommandAHost {
         for (DockerHost node : List.of(node(3), node(4))) {
             // The hosts' Outrider trusts no stand-in for api.cloudflare.com, so it gets the API at its loopback.
             node.sh("""
-                setsid socat TCP-LISTEN:8053,bind=127.0.0.1,fork UNIX:%s >/dev/null 2>&1 </dev/null &
-                CF_DNS_API_TOKEN=%s /var/lib/bolabaden/bundle/helm-free-deploy/bootstrap.sh --set DNS=cloudflare --public-address 203.0.113.%s
-                echo '  api_url: http://127.0.0.1:8053/client/v4' >>/etc/bolabaden/watcher.yaml
-                """.formatted(
+                    setsid socat TCP-LISTEN:8053,bind=127.0.0.1,fork UNIX:%s >/dev/null 2>&1 </dev/null &
+                    CF_DNS_API_TOKEN=%s /var/lib/bolabaden/bundle/helm-free-deploy/bootstrap.sh --set DNS=cloudflare --public-address 203.0.113.%s
+                    echo '  api_url: http://127.0.0.1:8053/client/v4' >>/etc/bolabaden/watcher.yaml
+                    """.formatted(
                             hosts.internet().cloudflareSocket(), CloudflareStandIn.TOKEN, NODES.indexOf(node) + 1));
         }
         await().atMost(TIMEOUT).until(() -> cloudflare.of("*.example.org"), records -> records.size() == 2);
@@ -264,10 +264,10 @@ class OneCommandAHost {
                 .contains("your own containers");
 
         assertThat(node(1).sh("""
-            docker ps -a --format '{{.Names}}'; docker images -q 'outrider*'; docker volume ls -q
-            find /etc/bolabaden /var/lib/bolabaden -mindepth 1
-            find /usr/local/bin /etc/sysctl.d -name '*outrider*'
-            git -C %s status --short --ignored helm-free-deploy
-            """.formatted(checkout.directory()))).isEqualTo("wiki-wiki-1\n");
+                docker ps -a --format '{{.Names}}'; docker images -q 'outrider*'; docker volume ls -q
+                find /etc/bolabaden /var/lib/bolabaden -mindepth 1
+                find /usr/local/bin /etc/sysctl.d -name '*outrider*'
+                git -C %s status --short --ignored helm-free-deploy
+                """.formatted(checkout.directory()))).isEqualTo("wiki-wiki-1\n");
     }
 }

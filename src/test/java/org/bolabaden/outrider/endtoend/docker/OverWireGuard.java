@@ -33,18 +33,18 @@ class OverWireGuard {
 
             assertThat(reader.tries(first, ADD).said()).contains("large packets are lost", "nothing was changed");
 
-            both.forEach(host ->
-                    host.sh("wg-quick down wg0; sed -i '/^Address/a MTU = 1280' /etc/wireguard/wg0.conf; wg-quick up"
-                            + " wg0 >/run/wg.log 2>&1"));
+            both.forEach(
+                    host -> host.sh(
+                            "wg-quick down wg0; sed -i '/^Address/a MTU = 1280' /etc/wireguard/wg0.conf; wg-quick up wg0 >/run/wg.log 2>&1"));
             assertThat(reader.type(first, ADD)).contains("the node node2.example.org at 10.8.0.2");
             Files.writeString(checkout.directory().resolve("wiki.yaml"), ManualSection.START_A_CONTAINER.file());
             reader.type(first, "docker compose -f wiki.yaml up -d");
             await().atMost(Duration.ofMinutes(2))
                     .untilAsserted(() -> assertThat(both.getLast().run("""
-                        head -c 50000 /dev/urandom |
-                            curl -sS -m 10 --data-binary @- --resolve wiki.example.org:443:203.0.113.2 https://wiki.example.org/
-                        outrider discovered
-                        """).said())
+                    head -c 50000 /dev/urandom |
+                        curl -sS -m 10 --data-binary @- --resolve wiki.example.org:443:203.0.113.2 https://wiki.example.org/
+                    outrider discovered
+                    """).said())
                             .contains("served by")
                             .containsPattern("node1.example.org, https +PROXY"));
             System.out.print(first.sh("pgrep -a wireguard || true; ip -d link show wg0; wg show wg0 transfer"));
@@ -54,9 +54,9 @@ class OverWireGuard {
     /** The hosts' own network takes public addresses, so that their private ones exist in the tunnel alone. */
     private static void makePublic(DockerHosts hosts, List<DockerHost> both) {
         both.forEach(host -> host.sh("""
-            ip addr flush wg0; ip link set wg0 down; ip link set wg0 name eth0; ip link set eth0 up
-            ip addr add %s/24 dev eth0; ip route add 10.99.0.0/24 dev eth0; ip route add default via %s
-            """.formatted(publicAddress(host), PublicDns.ADDRESS)));
+                ip addr flush wg0; ip link set wg0 down; ip link set wg0 name eth0; ip link set eth0 up
+                ip addr add %s/24 dev eth0; ip route add 10.99.0.0/24 dev eth0; ip route add default via %s
+                """.formatted(publicAddress(host), PublicDns.ADDRESS)));
         Debian.succeed(
                 10,
                 hosts.network()
