@@ -86,7 +86,7 @@ class Stage:
             file.write(
                 f"source: {directory}/services.yaml\nnode: {node}\nstate_dir: {directory}/state\n"
                 "health_checks: {flap: {half_life: 30s}, slow_start: 10s, latency_weights: on}\n"
-                f'api: {{listen: "127.0.0.1:{self.apis[node].port}"}}\npeers: {{list: [{peers}]}}\n{more}'
+                f'api: {{listen: "127.0.0.1:{self.apis[node].port}"}}\npublic: false\npeers: {{list: [{peers}]}}\n{more}'
             )
 
     def _outrider(self, config: str, name: str):

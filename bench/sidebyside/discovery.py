@@ -60,6 +60,7 @@ class Node:
         services: dict = {"version": 1, "nodes": {f"node{node.number}": {} for node in nodes}}
         watcher: dict = {
             "node": f"node{self.number}",
+            "public": False,
             "state_dir": f"{self.directory}/state",
             "api": {"listen": f"127.0.0.1:{self.api}"},
             "peers": {"list": [{"node": f"node{node.number}", "url": f"http://127.0.0.1:{node.api}"} for node in nodes[1:] if measured]},

@@ -121,6 +121,7 @@ class Node(Host):
     def start_outrider(self, artefact: str) -> None:
         watcher: dict[str, Any] = {
             "node": self.name,
+            "public": False,
             "state_dir": f"{self._directory}/state",
             "api": {"listen": f"{self.address}:9180"},
             "peers": {"token_file": self._write("peers_token", "the-token-of-this-benchmark\n")},

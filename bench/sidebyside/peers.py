@@ -65,7 +65,7 @@ def _fleet(scratch, artefact, groups, size, settings, trials, window) -> list[st
     try:
         for i, port in enumerate([*ports, free_port()]):
             alone = i == size
-            running_ones.append(_start(os.path.join(scratch, f"n{i}"), artefact, groups, f"n{i}", port, "" if alone else f"peers: {{{settings}list: [{peers}]}}\n"))
+            running_ones.append(_start(os.path.join(scratch, f"n{i}"), artefact, groups, f"n{i}", port, "" if alone else f"public: false\npeers: {{{settings}list: [{peers}]}}\n"))
         apis = [outrider.Api(port) for port in ports]
         for (context, process), api in zip(running_ones, apis):
             await_that("a peer answers", lambda a=api: _answers(a), 60, process)

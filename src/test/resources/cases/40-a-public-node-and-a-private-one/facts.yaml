@@ -1,4 +1,4 @@
-# node1 has a public address, and node2 has none. node1 gives photos and mqtt only to private clients. The label publishes blog.
+# node1 is public, and node2 is private. node1 serves neither photos nor mqtt, and does not miss them. The label publishes blog.
 - started:
     node2/photos:
       labels:

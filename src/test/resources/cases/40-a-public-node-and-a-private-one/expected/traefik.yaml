@@ -28,28 +28,21 @@ http:
       tls: {}
     # Runs on other nodes: their labels say so.
     "photos.example.org":
-      rule: "((HostRegexp(`^photos[.]example[.]org[.]?$`)) && !((Header(`X-Outrider-Hop`, `1`) || Header(`X-Outrider-Hop`, `2`)) && (Header(`X-Outrider-For`, `photos.example.org`) || !HeaderRegexp(`X-Outrider-For`, `.`)) && (HeaderRegexp(`Proxy-Authenticate`, `^Outrider `) || HeaderRegexp(`X-Outrider-Node`, `^(3b23066e1cc2|9428c1274bf1|7f7694b50b49)$`) || ClientIP(`10.8.0.2`) || ClientIP(`10.8.0.3`))) && !(HeaderRegexp(`X-Forwarded-For`, `.`) || HeaderRegexp(`Forwarded`, `.`) || HeaderRegexp(`Cf-Connecting-Ip`, `.`) || HeaderRegexp(`X-Outrider-Node`, `.`))) && (Host(`default.outrider.invalid`) || !Host(`default.outrider.invalid`))"
+      rule: "((HostRegexp(`^photos[.]example[.]org[.]?$`)) && !((Header(`X-Outrider-Hop`, `1`) || Header(`X-Outrider-Hop`, `2`)) && (Header(`X-Outrider-For`, `photos.example.org`) || !HeaderRegexp(`X-Outrider-For`, `.`)) && (HeaderRegexp(`Proxy-Authenticate`, `^Outrider `) || HeaderRegexp(`X-Outrider-Node`, `^(3b23066e1cc2|9428c1274bf1|7f7694b50b49)$`) || ClientIP(`10.8.0.2`) || ClientIP(`10.8.0.3`)))) && (Host(`default.outrider.invalid`) || !Host(`default.outrider.invalid`))"
       service: "photos.example.org"
-      middlewares: ["photos.example.org:allowed", ":retry:haproxy", ":hop1:photos.example.org"]
+      middlewares: [":retry", ":hop1:photos.example.org"]
       priority: 25
       entryPoints: ["websecure"]
       tls: {}
     "photos.example.org:again":
-      rule: "((HostRegexp(`^photos[.]example[.]org[.]?$`)) && Header(`X-Outrider-Hop`, `1`) && (Header(`X-Outrider-For`, `photos.example.org`) || !HeaderRegexp(`X-Outrider-For`, `.`)) && (HeaderRegexp(`Proxy-Authenticate`, `^Outrider `) || HeaderRegexp(`X-Outrider-Node`, `^(3b23066e1cc2|9428c1274bf1|7f7694b50b49)$`) || ClientIP(`10.8.0.2`) || ClientIP(`10.8.0.3`)) && !(HeaderRegexp(`X-Forwarded-For`, `.`) || HeaderRegexp(`Forwarded`, `.`) || HeaderRegexp(`Cf-Connecting-Ip`, `.`) || HeaderRegexp(`X-Outrider-Node`, `.`))) && (Host(`default.outrider.invalid`) || !Host(`default.outrider.invalid`))"
+      rule: "((HostRegexp(`^photos[.]example[.]org[.]?$`)) && Header(`X-Outrider-Hop`, `1`) && (Header(`X-Outrider-For`, `photos.example.org`) || !HeaderRegexp(`X-Outrider-For`, `.`)) && (HeaderRegexp(`Proxy-Authenticate`, `^Outrider `) || HeaderRegexp(`X-Outrider-Node`, `^(3b23066e1cc2|9428c1274bf1|7f7694b50b49)$`) || ClientIP(`10.8.0.2`) || ClientIP(`10.8.0.3`))) && (Host(`default.outrider.invalid`) || !Host(`default.outrider.invalid`))"
       service: "photos.example.org"
-      middlewares: ["photos.example.org:allowed", ":retry:haproxy", ":hop2:photos.example.org"]
+      middlewares: [":retry", ":hop2:photos.example.org"]
       priority: 25
       entryPoints: ["websecure"]
       tls: {}
     "photos.example.org:absent":
       rule: "((HostRegexp(`^photos[.]example[.]org[.]?$`)) && Header(`X-Outrider-Hop`, `2`) && (Header(`X-Outrider-For`, `photos.example.org`) || !HeaderRegexp(`X-Outrider-For`, `.`)) && (HeaderRegexp(`Proxy-Authenticate`, `^Outrider `) || HeaderRegexp(`X-Outrider-Node`, `^(3b23066e1cc2|9428c1274bf1|7f7694b50b49)$`) || ClientIP(`10.8.0.2`) || ClientIP(`10.8.0.3`))) && (Host(`default.outrider.invalid`) || !Host(`default.outrider.invalid`))"
-      service: "noop@internal"
-      priority: 25
-      entryPoints: ["websecure"]
-      tls: {}
-    # The site is for private clients, and a proxy in front of this node hides who the client is.
-    "photos.example.org:proxied":
-      rule: "((HostRegexp(`^photos[.]example[.]org[.]?$`)) && (HeaderRegexp(`X-Forwarded-For`, `.`) || HeaderRegexp(`Forwarded`, `.`) || HeaderRegexp(`Cf-Connecting-Ip`, `.`) || HeaderRegexp(`X-Outrider-Node`, `.`)) && !(Header(`X-Outrider-Hop`, `2`) && (Header(`X-Outrider-For`, `photos.example.org`) || !HeaderRegexp(`X-Outrider-For`, `.`)) && (HeaderRegexp(`Proxy-Authenticate`, `^Outrider `) || HeaderRegexp(`X-Outrider-Node`, `^(3b23066e1cc2|9428c1274bf1|7f7694b50b49)$`) || ClientIP(`10.8.0.2`) || ClientIP(`10.8.0.3`)))) && (Host(`default.outrider.invalid`) || !Host(`default.outrider.invalid`))"
       service: "noop@internal"
       priority: 25
       entryPoints: ["websecure"]
@@ -75,9 +68,8 @@ http:
           - {url: "http://127.0.0.1:9444", weight: 1}
     "photos.example.org":
       loadBalancer:
-        serversTransport: ":haproxy"
-        servers:
-          - {url: "http://127.0.0.1:9444", weight: 1}
+        serversTransport: ":hosts"
+        servers: []
   middlewares:
     # Asks another server when one refuses the connection, until a check has noticed. Often, because each attempt may meet
     # the same one again; a request that was sent is never sent twice.
@@ -127,16 +119,14 @@ http:
         customRequestHeaders:
           X-Outrider-Hop: "1"
           X-Outrider-For: "photos.example.org"
-          X-Outrider-List: "visitor"
-          X-Outrider-To: "the-key-of-this-node/outrider:hop:node:node2:https/outrider:hop:pool:https:"
+          X-Outrider-List: ""
+          X-Outrider-Node: "3b23066e1cc2"
     ":hop2:photos.example.org":
       headers:
         customRequestHeaders:
           X-Outrider-Hop: "2"
-          X-Outrider-To: "the-key-of-this-node/outrider:hop:node:node2:https/outrider:hop:pool:https:"
-    "photos.example.org:allowed":
-      ipAllowList:
-        sourceRange: ["10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "100.64.0.0/10", "127.0.0.0/8", "fc00::/7", "::1", "203.0.113.1"]
+          X-Outrider-List: ""
+          X-Outrider-Node: "3b23066e1cc2"
   serversTransports:
     # A host that has died answers nothing at all: the retry is to go on to the next one, long before Traefik's own 30 s.
     ":hosts":

@@ -35,6 +35,7 @@ final class SeedSetUp implements SetUp {
               flap: off
             # His checklist allows errors until the third failed check. The stories allow none.
             traefik: {passive_checks: true}
+            public: true
             # His placeholder "DNS creds and ACME DNS-01 details".
             peers: {token_file: %s}
             certificates: {email: admin@bolabaden.org, directory: "https://%s:14000/dir", ca_file: %s}

@@ -73,6 +73,7 @@ public final class NodesInNamespaces implements AutoCloseable {
     public String watcher(int number, String peers, String more) {
         return """
                 node: %s
+                public: false
                 api: {listen: "0.0.0.0:%d"}
                 state_dir: %s
                 peers: {%slist: [%s]}

@@ -76,9 +76,11 @@ public final class Sidecar implements AutoCloseable {
 
     /** Writes watcher.yaml: this sidecar's API address and state directory, then the given lines. */
     public Sidecar watcher(String yaml) {
-        return write(
-                "watcher.yaml",
-                "api: {listen: \"127.0.0.1:%d\"}%nstate_dir: %s%n".formatted(port, directory.resolve("state")) + yaml);
+        String own = "api: {listen: \"127.0.0.1:%d\"}%nstate_dir: %s%n".formatted(port, directory.resolve("state"));
+        boolean unsaid = yaml.lines().anyMatch(line -> line.matches("(peers|discovery):.*"))
+                && yaml.lines().noneMatch(line -> line.startsWith("public:"));
+        // The internet reaches no node on the loopback.
+        return write("watcher.yaml", own + (unsaid ? "public: false\n" : "") + yaml);
     }
 
     public Sidecar write(String name, String content) {

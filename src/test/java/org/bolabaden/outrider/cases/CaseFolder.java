@@ -31,6 +31,13 @@ record CaseFolder(Path directory) {
                 .toList();
     }
 
+    /** A case's {@code public.yaml} has each node's answer. A node that it lacks has given none. */
+    private String watcher(NodeName node) throws IOException {
+        JsonNode said = FileConfigParser.yaml(text("public.yaml")).node().path(node.value());
+        return text("watcher.yaml").replace("node: node1", "node: " + node)
+                + (said.isMissingNode() ? "" : "public: " + said.asText() + "\n");
+    }
+
     String text(String name) throws IOException {
         return Files.readString((Files.exists(directory.resolve(name)) ? directory : COMMON).resolve(name));
     }
@@ -42,7 +49,7 @@ record CaseFolder(Path directory) {
     /** Reads a node's files from a disk in memory, so that no path of this machine gets into a result. */
     Configuration configuration(NodeName node, Instant now) throws IOException, ConfigurationException {
         Disk disk = new Disk(new Random(0));
-        disk.put("/etc/bolabaden/watcher.yaml", text("watcher.yaml").replace("node: node1", "node: " + node));
+        disk.put("/etc/bolabaden/watcher.yaml", watcher(node));
         disk.put("/etc/bolabaden/services.yaml", text("services.yaml"));
         ConfigurationDirectory directory = new ConfigurationDirectory(
                 new DiskSystem(disk, () -> true, () -> {}).getPath("/etc/bolabaden"), Map.of());

@@ -63,6 +63,7 @@ record DemoNode(int number, Path directory) {
                 .collect(Collectors.joining(", "));
         return """
                 node: %s
+                public: false
                 source: ../services.yaml
                 state_dir: state
                 api: {listen: "%s"}

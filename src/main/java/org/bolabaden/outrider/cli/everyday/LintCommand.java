@@ -46,6 +46,7 @@ import org.bolabaden.outrider.config.registry.load.warnings.IgnoredServicesFileW
 import org.bolabaden.outrider.config.registry.load.warnings.MissingHaproxySocketWarning;
 import org.bolabaden.outrider.config.registry.load.warnings.MissingKeyWarnings;
 import org.bolabaden.outrider.config.registry.load.warnings.NodeNameWarnings;
+import org.bolabaden.outrider.config.registry.load.warnings.PublicLine;
 import org.bolabaden.outrider.config.registry.load.warnings.SafeDefaults;
 import org.bolabaden.outrider.config.registry.running.RegistryHistory;
 import org.bolabaden.outrider.config.registry.settings.DistributionSettings;
@@ -216,7 +217,11 @@ public final class LintCommand extends JsonOutputBaseCommand {
                 .map(cause -> cause.title() + ": " + cause.why() + ". " + cause.next())
                 .toList());
         Stream<ClosedByDefault> closed = Stream.concat(
-                Stream.concat(SafeDefaults.closedIn(settings, registry).stream(), routerPlanner.closed().stream()),
+                Stream.of(
+                                PublicLine.missingIn(settings, registry).stream(),
+                                SafeDefaults.closedIn(settings, registry).stream(),
+                                routerPlanner.closed().stream())
+                        .flatMap(some -> some),
                 previews.stream().flatMap(preview -> preview.closing(models.apply(preview.template())).stream()));
         closedByDefault(where, settings, closed).forEach(line -> terminal().remark("note: " + line));
         return previews.stream()

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
 import org.bolabaden.outrider.cli.offline.BackendHealthSnapshot;
@@ -25,6 +26,8 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.fleet.ownership.FleetExposure;
+import org.bolabaden.outrider.fleet.routing.RoutingFromSavedState;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.DrainTargetParser;
 import org.bolabaden.outrider.health.drain.Drains;
@@ -58,7 +61,7 @@ public final class SimulateOutageCommand extends JsonOutputBaseCommand {
             throw misused("--down is empty, expected nodes or backends such as --down node1,redis-main/node2:6379");
         }
         LoadedConfiguration configured = LoadedConfiguration.load(files(), terminal()::remark);
-        Registry registry = configured.registry();
+        Registry registry = withoutPrivateSites(configured.registry());
         List<BackendId> dead = new ArrayList<>();
         for (String target : down) {
             dead.addAll(find(registry, target.strip()));
@@ -75,18 +78,37 @@ public final class SimulateOutageCommand extends JsonOutputBaseCommand {
             terminal().remark("no sidecar runs here, so all other backends count as healthy");
         }
         Set<ServiceName> readOnly = RedisMinReplicasCheck.unmet(sidecar, registry, verdicts);
+        FleetExposure exposure = RoutingFromSavedState.exposure(configured.settings(), registry);
+        Set<ServiceName> onlyPrivate = then.services().values().stream()
+                .filter(service -> exposure.isLostToPublicNodes(
+                        service.service(),
+                        service.servers().stream()
+                                .filter(ServerPlan::serving)
+                                .map(ServerPlan::backend)
+                                .toList()))
+                .map(service -> service.service().name())
+                .collect(Collectors.toSet());
         return tell(
-                json(now, then, readOnly),
+                json(now, then, readOnly, onlyPrivate),
                 readOnly.isEmpty()
+                        && onlyPrivate.isEmpty()
                         && then.services().keySet().stream()
                                 .noneMatch(name -> serving(then, name).isEmpty()),
                 terminal -> then.services().forEach((name, service) -> {
                     print(terminal, service, serving(then, name), serving(now, name));
+                    if (onlyPrivate.contains(name)) {
+                        terminal.say(terminal.bad("  down at public nodes: only a private copy would serve"));
+                    }
                     if (readOnly.contains(name)) {
                         terminal.say(terminal.bad(
                                 "  down: it would refuse writes, with fewer replicas than min-replicas-to-write"));
                     }
                 }));
+    }
+
+    private static Registry withoutPrivateSites(Registry registry) {
+        Map<ServiceName, Service> all = new LinkedHashMap<>(registry.services());
+        return all.values().removeIf(Service::isPrivateElsewhere) ? registry.with(all, "shown") : registry;
     }
 
     /** The fleet would pass each turn on by the checks that are simulated. */
@@ -150,7 +172,7 @@ public final class SimulateOutageCommand extends JsonOutputBaseCommand {
         return backends.isEmpty() ? "no backend" : String.join(", ", backends);
     }
 
-    private static ArrayNode json(Plan now, Plan then, Set<ServiceName> readOnly) {
+    private static ArrayNode json(Plan now, Plan then, Set<ServiceName> readOnly, Set<ServiceName> onlyPrivate) {
         ArrayNode list = JsonNodeFactory.instance.arrayNode();
         then.services().forEach((name, planned) -> {
             ObjectNode service = list.addObject().put("service", name.value());
@@ -158,6 +180,9 @@ public final class SimulateOutageCommand extends JsonOutputBaseCommand {
             serving(then, name).forEach(service.putArray("would_serve")::add);
             if (readOnly.contains(name)) {
                 service.put("refuses_writes", true);
+            }
+            if (onlyPrivate.contains(name)) {
+                service.put("down_at_public_nodes", true);
             }
             planned.panic().ifPresent(why -> service.put("panic", why));
             planned.allMuted().ifPresent(why -> service.put("muted", why));

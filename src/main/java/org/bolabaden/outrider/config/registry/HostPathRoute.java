@@ -73,8 +73,6 @@ public record HostPathRoute(Service service, HostPattern host, String path) {
      * middlewares.
      */
     public boolean isProtected() {
-        return service.site().isProtected()
-                || service.site().access().privateClients().limit()
-                || service.middlewares().isPresent();
+        return service.site().isProtected() || service.middlewares().isPresent();
     }
 }

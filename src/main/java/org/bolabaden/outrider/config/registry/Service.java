@@ -235,6 +235,12 @@ public record Service(
                 .toList();
     }
 
+    /** Returns the host of the route, or else the {@link #hosts}. */
+    public Stream<String> siteHosts() {
+        return route.map(own -> Stream.of(own.host().text()))
+                .orElseGet(() -> hosts().stream().map(HostPattern::text));
+    }
+
     /** Returns true for an HTTP service with backends of its own, as opposed to a route from Traefik's labels. */
     public boolean isListedSite() {
         return section == RegistrySection.HTTP && route.isEmpty();
@@ -324,7 +330,7 @@ public record Service(
                 actions);
     }
 
-    /** Returns a copy with other backends, or for other clients. */
+    /** Returns a copy with other backends. */
     public Service with(List<Backend> some, Optional<DiscoveredRoute> otherRoute, Site otherSite) {
         return new Service(
                 name,
@@ -347,6 +353,16 @@ public record Service(
                 namesBalance,
                 standbys,
                 actions);
+    }
+
+    /** Returns true for another node's private site, which this node neither serves nor shows. */
+    public boolean isPrivateElsewhere() {
+        return withheld(WithheldSite.Effect.PRIVATE).isPresent();
+    }
+
+    /** Returns why this node leaves copies out, if that has the given effect. */
+    public Optional<WithheldSite> withheld(WithheldSite.Effect effect) {
+        return site.access().withheld().filter(why -> why.effect() == effect);
     }
 
     /** Returns true if every node accepts the service's port at all its addresses. */

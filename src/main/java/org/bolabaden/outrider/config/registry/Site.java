@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.values.AddressRange;
 
 /**
  * What the proxy does for a service besides forwarding its traffic. The record is immutable.
@@ -39,7 +38,7 @@ public record Site(
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),
-                    PrivateClients.UNLIMITED),
+                    Optional.empty()),
             new Changes(false, Map.of(), Map.of(), false, Map.of()),
             new EntryPoint(Optional.empty(), Optional.empty(), false, Optional.empty(), List.of(), false),
             false,
@@ -63,6 +62,7 @@ public record Site(
      * @param allowed the client addresses that are admitted, as CIDR; an empty list admits all
      * @param users a file of logins, as htpasswd writes it
      * @param maxBody the maximum size of a request body, in bytes
+     * @param withheld why this node leaves copies on other nodes out; it does not come from the files
      */
     public record Access(
             List<String> allowed,
@@ -70,12 +70,7 @@ public record Site(
             Optional<ForwardAuth> forward,
             Optional<Rate> rate,
             Optional<Long> maxBody,
-            PrivateClients privateClients) {
-        /** Returns the IP allowlist that the proxy enforces; empty if it admits all. */
-        public List<String> admitted() {
-            return AddressRange.narrowed(allowed, privateClients.ranges());
-        }
-    }
+            Optional<WithheldSite> withheld) {}
 
     /**
      * An authentication server that is asked about each request.
@@ -123,8 +118,9 @@ public record Site(
             List<String> proxies,
             boolean publicPort) {}
 
-    public Site onlyFor(PrivateClients clients) {
-        Access changed = new Access(access.allowed, access.users, access.forward, access.rate, access.maxBody, clients);
+    public Site with(WithheldSite withheld) {
+        Access changed = new Access(
+                access.allowed, access.users, access.forward, access.rate, access.maxBody, Optional.of(withheld));
         return new Site(reach, changed, changes, entryPoint, sticky, timeout, maxSessions, errorPages);
     }
 

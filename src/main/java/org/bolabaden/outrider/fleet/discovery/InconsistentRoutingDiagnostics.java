@@ -88,9 +88,17 @@ record InconsistentRoutingDiagnostics(NodeName self, ConfigWithDiscoveredService
     }
 
     private Optional<String> whyNotInTurn(FleetWideRoute route) {
-        if (variants(route)
-                .anyMatch(router -> route.nodes().stream()
-                        .anyMatch(node -> !node.equals(self) && !router.edges().containsKey(node)))) {
+        boolean leavesOut = discovered
+                .running()
+                .registry()
+                .service(route.name())
+                .flatMap(service -> service.site().access().withheld())
+                .isPresent();
+        if (!leavesOut
+                && variants(route)
+                        .anyMatch(router -> route.nodes().stream()
+                                .anyMatch(node ->
+                                        !node.equals(self) && !router.edges().containsKey(node)))) {
             return Optional.of("this node cannot forward requests to every copy; 'outrider discovered' shows how it"
                     + " reaches each node");
         }

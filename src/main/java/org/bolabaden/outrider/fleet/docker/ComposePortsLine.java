@@ -1,8 +1,10 @@
 package org.bolabaden.outrider.fleet.docker;
 
+import java.net.InetAddress;
 import java.util.Optional;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
+import org.bolabaden.outrider.support.names.PublicAddressClassifier;
 
 /** The line of a Compose file that publishes a container's port for the other nodes. */
 public final class ComposePortsLine {
@@ -21,6 +23,7 @@ public final class ComposePortsLine {
     static String suggested(Optional<String> address, int inside) {
         int published = hostPortFor(inside);
         return address.filter(HostName::isAddress)
+                .filter(known -> !PublicAddressClassifier.isPublic(InetAddress.ofLiteral(known)))
                 .map(known -> of(new Endpoint(known, published), inside))
                 .orElse(line("PRIVATE_ADDRESS:" + published, inside));
     }

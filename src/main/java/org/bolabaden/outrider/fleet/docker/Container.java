@@ -1,9 +1,12 @@
 package org.bolabaden.outrider.fleet.docker;
 
+import java.net.InetAddress;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import org.bolabaden.outrider.support.names.HostName;
+import org.bolabaden.outrider.support.names.PublicAddressClassifier;
 
 /**
  * What must be known of a container to reach it.
@@ -73,6 +76,15 @@ public record Container(
      * @param address the host's address at which it is published; empty for all
      */
     public record Port(int inside, int published, String address, boolean udp) {
+        /** Returns true if Docker lets the clients of a public node in. */
+        boolean takesStrangers() {
+            return published > 0
+                    && !udp
+                    && (address.isEmpty()
+                            || (HostName.isAddress(address)
+                                    && PublicAddressClassifier.isPublic(InetAddress.ofLiteral(address))));
+        }
+
         public boolean isForThisHostAlone() {
             return address.startsWith("127.") || address.equals("::1") || address.equals("localhost");
         }

@@ -99,6 +99,22 @@ public record LocalPublishedServices(
         return new LocalPublishedServices(published, notReached, routers, running, Optional.of(all));
     }
 
+    /** Returns a copy without the private TCP services whose port Docker would publish to the internet. */
+    public LocalPublishedServices onPublicNode() {
+        List<PublishedPortService> kept = new ArrayList<>(published);
+        List<NotReached> refused = new ArrayList<>(notReached);
+        for (Container container : running) {
+            OutriderLabels.openToStrangers(container).forEach((key, fault) -> {
+                if (kept.removeIf(service -> service.key().equals(key))) {
+                    refused.add(fault);
+                }
+            });
+        }
+        return kept.size() == published.size()
+                ? this
+                : new LocalPublishedServices(kept, refused, routers, running, states);
+    }
+
     public ContainerActivity activity() {
         return states.map(ContainerStates::activity).orElse(ContainerActivity.NONE);
     }

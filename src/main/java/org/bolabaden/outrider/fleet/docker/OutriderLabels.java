@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -34,7 +35,7 @@ import org.bolabaden.outrider.support.observe.KeyedMemoizer;
  *       another one
  *   <li>{@code outrider.tcp.public=2222:22}: the same, at the nodes' public addresses too
  *   <li>{@code outrider.http=shop.example.org}, or with its port behind a colon
- *   <li>{@code outrider.public=true}: public nodes give its sites to all clients, although its node is private
+ *   <li>{@code outrider.public=true}: public nodes serve its sites, although its node is private
  *   <li>{@code outrider.copies=one-at-a-time}: a word of {@link CopyPolicy}, for all that the container serves
  *   <li>{@code outrider.check=/health}, or {@code off}: see {@link HealthCheckLabels}
  *   <li>{@code outrider.enable=false}: no other node serves anything of it
@@ -116,15 +117,13 @@ public final class OutriderLabels {
                 .sorted()
                 .toList();
         // The value may be a password, so it is reported only where the label asks for a name or a port in vain.
-        unknown.forEach(
-                label -> notReached.add(
-                        new LocalPublishedServices.NotReached(
-                                container.name(),
-                                isMeantToPublish(label)
-                                        ? label + "=" + container.labels().get(label)
-                                        : label,
-                                "Outrider does not understand this label, so no other node serves the container; expected outrider.tcp,"
-                                        + " outrider.tcp.public, outrider.http, outrider.check with a path or off, outrider.public or outrider.enable with true or false, or outrider.copies with pool, one-at-a-time, single or this-node-only")));
+        unknown.forEach(label -> notReached.add(new LocalPublishedServices.NotReached(
+                container.name(),
+                isMeantToPublish(label) ? label + "=" + container.labels().get(label) : label,
+                "Outrider does not understand this label, so no other node serves the container;"
+                        + " expected outrider.tcp, outrider.tcp.public, outrider.http, outrider.check with"
+                        + " a path or off, outrider.public or outrider.enable with true or false, or"
+                        + " outrider.copies with pool, one-at-a-time, single or this-node-only")));
         return unknown.isEmpty();
     }
 
@@ -212,6 +211,26 @@ public final class OutriderLabels {
         return TcpLabelPortMapping.of(container, label).stream()
                 .filter(port -> label.equals(TCP)
                         || !TcpLabelPortMapping.of(container, TCP).contains(port));
+    }
+
+    /** Returns the fault of each private TCP port that Docker publishes to strangers, by its service's key. */
+    static Map<String, LocalPublishedServices.NotReached> openToStrangers(Container container) {
+        Map<String, LocalPublishedServices.NotReached> faults = new TreeMap<>();
+        for (TcpLabelPortMapping port : TcpLabelPortMapping.of(container, TCP)) {
+            PublishedPortService service = atPort(container, TCP, port, 0);
+            container.ports().stream()
+                    .filter(own -> own.inside() == port.inside() && own.takesStrangers() && !service.publicPort())
+                    .forEach(own -> faults.put(
+                            service.key(),
+                            new LocalPublishedServices.NotReached(
+                                    container.name(),
+                                    TCP + "=" + container.label(TCP).orElseThrow(),
+                                    "Docker opens port " + own.published() + " to the internet, at "
+                                            + (own.address().isEmpty() ? "all addresses" : own.address())
+                                            + "; expected a port published at the node's private address",
+                                    OptionalInt.of(port.inside()))));
+        }
+        return faults;
     }
 
     private static PublishedPortService atPort(

@@ -37,6 +37,7 @@ public record GoneServicesResult(
      * @param claims the claims of all nodes
      * @param dead the dead nodes, each with the time at which it was last known to be alive
      * @param forbidden tells whether services.yaml or a node's name keeps a host from a node
+     * @param withheld tells whether this node may not use a node's copy of a host
      * @param taken the names of all services
      */
     public record Input(
@@ -45,8 +46,14 @@ public record GoneServicesResult(
             Map<NodeName, Instant> dead,
             Set<NodeName> unanswered,
             BiPredicate<NodeName, String> forbidden,
+            BiPredicate<NodeName, String> withheld,
             Set<ServiceName> taken,
-            Set<DrainTarget> drained) {}
+            Set<DrainTarget> drained) {
+
+        boolean withholds(NodeName node, RouteClaimKey key) {
+            return key.hasHost() && withheld.test(node, key.host());
+        }
+    }
 
     private record Lost(NodeName node, GoneNote note) {}
 
@@ -74,12 +81,20 @@ public record GoneServicesResult(
                 .filter(copy -> copy.claim().runs() && !copy.refused() && !lost.containsKey(copy.copy()))
                 .toList();
         ServingContainers served = ServingContainers.of(serving);
+        // A private copy replaces no copy that this node's clients had.
+        ServingContainers usable = ServingContainers.of(serving.stream()
+                .filter(copy -> !input.withholds(copy.claim().node(), copy.name()))
+                .toList());
         List<GoneService> all = lost.entrySet().stream()
                 .map(one -> judged(
                         input,
                         one.getValue(),
                         Optional.ofNullable(outcomes.get(one.getKey())),
-                        served,
+                        input.withholds(
+                                        one.getValue().node(),
+                                        one.getValue().note().key())
+                                ? served
+                                : usable,
                         ofCopies,
                         covered.contains(one.getKey())))
                 .sorted(Comparator.comparing(GoneService::service).thenComparing(GoneService::copy))

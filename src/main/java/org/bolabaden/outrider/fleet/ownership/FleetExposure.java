@@ -1,77 +1,95 @@
 package org.bolabaden.outrider.fleet.ownership;
 
-import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
-import org.bolabaden.outrider.config.registry.values.AddressRange;
+import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.WithheldSite;
+import org.bolabaden.outrider.config.registry.load.warnings.PublicLine;
 import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.support.cause.ClosedByDefault;
 import org.bolabaden.outrider.support.names.PrivateNames;
 
 /**
- * Decides which copies on other nodes this node gives only to private clients. Pure.
+ * Decides which copies on other nodes this node does not use. No client's address counts: a node that the internet may
+ * reach serves no other node's private site, and a private node serves all sites. Pure.
  *
- * <p>The node that a client reaches first decides, because only it sees the client's address whatever the hop is. A
- * public node withholds the copies of private nodes. A private node withholds none, since a router or a tunnel in front
- * of it is its owner's choice. Every node withholds the names that public DNS cannot have.
- *
- * @param byNode what each node has reported; a peer that answers without saying it is no private node, so that an upgrade closes no site of a
- *     node before that node can say that it is public
- * @param nodeAddresses the addresses of all nodes, which count as private clients
+ * @param byNode what each node has said; a machine that is missing is no node, and its backends count as published
  */
-public record FleetExposure(
-        NodeName self, Map<NodeName, NodeExposure> byNode, List<String> nodeAddresses, boolean hasPeers) {
+public record FleetExposure(NodeName self, Map<NodeName, NodeExposure> byNode, boolean hasPeers) {
 
-    public boolean isPublic(NodeName node) {
-        return of(node).filter(NodeExposure::isPublic).isPresent();
+    public NodeExposure of(NodeName node) {
+        return byNode.getOrDefault(node, NodeExposure.UNSAID);
     }
 
-    public Optional<NodeExposure> own() {
-        return of(self);
+    /** Returns true if the owner's copy of the host is not meant for the internet. */
+    public boolean isPrivate(NodeName owner, String host) {
+        return (hasPeers && PrivateNames.isPrivateName(host))
+                || (byNode.containsKey(owner) && !of(owner).saysPublic() && !publishes(owner, host));
     }
 
-    public boolean isPrivate(NodeName node) {
-        return of(node).isPresent() && !isPublic(node);
+    /** The key {@code public} of a listed service publishes all its backends, but no private name. */
+    public boolean isPrivate(NodeName owner, Service site) {
+        return site.section() == RegistrySection.HTTP
+                && !site.isFollowed()
+                && site.siteHosts()
+                        .allMatch(host ->
+                                isPrivate(owner, host) && (!site.hasPublicPort() || PrivateNames.isPrivateName(host)));
     }
 
-    /** Returns true if only private clients of this node may reach the owner's copy of the host. */
-    public boolean withholds(NodeName owner, String host) {
-        return !owner.equals(self)
-                && ((PrivateNames.isPrivateName(host) && hasPeers)
-                        || (isPublic(self)
-                                && of(owner)
-                                        .filter(its -> its.keepsPrivate(host))
-                                        .isPresent()));
+    /** Returns true if a published site would be down at the other nodes that are public, while these backends serve. */
+    public boolean isLostToPublicNodes(Service site, List<Backend> serving) {
+        return of(self).saysPrivate()
+                && byNode.values().stream().anyMatch(NodeExposure::saysPublic)
+                && site.backends().stream().anyMatch(backend -> !isPrivate(nodeOf(backend), site))
+                && !serving.isEmpty()
+                && serving.stream().allMatch(backend -> isPrivate(nodeOf(backend), site));
+    }
+
+    public NodeName nodeOf(Backend backend) {
+        return backend.local() ? self : backend.node();
+    }
+
+    private boolean publishes(NodeName owner, String host) {
+        return of(owner).published().contains(host);
     }
 
     /**
-     * Returns true if only private clients of this node may reach the host at a further entry point. The owner's
-     * firewall may close that port, even on a public node.
+     * Returns true if clients on the internet may ask this node for the host.
+     *
+     * @param hasCopy whether other nodes send the host's clients here, which this node would pass on if its copy failed
      */
-    public boolean isFurtherPortClosed(NodeName owner, String host, DiscoveryRules rules) {
-        return isPublic(self)
-                && !rules.lists(host)
-                && of(owner).filter(its -> !its.published().contains(host)).isPresent();
+    public boolean takesStrangers(String host, boolean hasCopy) {
+        return !of(self).saysPrivate() || (hasCopy && !isPrivate(self, host));
     }
 
-    /** Returns the same fleet as another node sees it. */
-    public FleetExposure at(NodeName other) {
-        return new FleetExposure(other, byNode, nodeAddresses, hasPeers);
+    /** Returns true if this node must not use the owner's copy of the host. */
+    public boolean withholds(NodeName owner, String host, boolean hasCopy) {
+        return !owner.equals(self) && takesStrangers(host, hasCopy) && isPrivate(owner, host);
     }
 
-    /** Returns the address ranges of private clients. */
-    public List<String> privateClients() {
-        return Stream.concat(
-                        AddressRange.PRIVATE.stream(),
-                        nodeAddresses.stream()
-                                .filter(node ->
-                                        !AddressRange.areWith(InetAddress.ofLiteral(node), AddressRange.PRIVATE)))
-                .toList();
+    /** Returns true if the host is private at a further entry point, which the firewall of any node may close. */
+    public boolean isPrivateAtFurtherPort(NodeName owner, String host, DiscoveryRules rules) {
+        return byNode.containsKey(owner) && !rules.lists(host) && !publishes(owner, host);
     }
 
-    private Optional<NodeExposure> of(NodeName node) {
-        return Optional.ofNullable(byNode.get(node));
+    /** Returns why this node does not use a copy that it {@link #withholds}, with the line that would change that. */
+    public WithheldSite why(NodeName owner, String host) {
+        boolean byName = PrivateNames.isPrivateName(host);
+        NodeName silent = byName || of(owner).declared() ? self : owner;
+        if (!of(silent).declared()) {
+            return new WithheldSite(PublicLine.missingAt(silent), WithheldSite.Effect.DOWN);
+        }
+        ClosedByDefault why = new ClosedByDefault(
+                "private on " + owner,
+                byName ? "the name is private" : "the copy on " + owner + " is private",
+                "a public node serves no other node's private site",
+                byName
+                        ? "Ask its own node, or a private one."
+                        : "To publish it, give its container the label 'outrider.public: true', or its entry in"
+                                + " services.yaml 'public: true'.");
+        return new WithheldSite(why, WithheldSite.Effect.PRIVATE);
     }
 }

@@ -1,51 +1,34 @@
 package org.bolabaden.outrider.fleet.ownership;
 
-import java.net.Inet4Address;
-import java.net.InetAddress;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.List;
-import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.settings.DnsSettings;
-import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.support.names.PublicAddressClassifier;
+import org.bolabaden.outrider.support.json.JsonRecord;
 
 /**
- * Whether clients on the internet are meant to reach a node and its sites. Each node reports its own.
+ * What a node's owner has said about clients on the internet. Each node reports its own, and stores those of all.
  *
- * @param isPublic whether the node is public
- * @param declared whether its watcher.yaml says so, and not just its addresses
+ * @param isPublic whether the internet reaches the node; without {@code declared} it is a guess of 0.8.0
+ * @param declared whether its watcher.yaml has the key {@code public}
  * @param published the hosts of its containers with the label {@code outrider.public}, sorted
  */
-public record NodeExposure(boolean isPublic, boolean declared, List<String> published) {
+@RegisterForReflection
+public record NodeExposure(@JsonProperty("public") boolean isPublic, boolean declared, List<String> published)
+        implements JsonRecord {
+    /** A node that has not said it, or was never heard. */
+    public static final NodeExposure UNSAID = new NodeExposure(false, false, List.of());
+
     public NodeExposure {
+
         published = List.copyOf(published);
     }
 
-    /**
-     * Decides whether a node is public. IPv6 addresses do not count, since hosts at home have public ones too.
-     *
-     * @param addresses those of its interfaces, and the one at which its peers reach it
-     */
-    public static boolean isPublic(NodeSettings settings, Stream<InetAddress> addresses) {
-        return settings.declaredPublic()
-                .orElseGet(() -> addresses.anyMatch(NodeExposure::isPublicIpv4)
-                        || settings.dns().filter(dns -> isPublic(dns.address())).isPresent());
+    public boolean saysPublic() {
+        return declared && isPublic;
     }
 
-    public static boolean isPublicIpv4(InetAddress address) {
-        return address instanceof Inet4Address && PublicAddressClassifier.isPublic(address);
-    }
-
-    private static boolean isPublic(DnsSettings.AddressSource source) {
-        return switch (source) {
-            case DnsSettings.AddressSource.Static fixed ->
-                fixed.addresses().stream().anyMatch(PublicAddressClassifier::isPublic);
-            case DnsSettings.AddressSource.OfInterface local -> !local.privateToo();
-            case DnsSettings.AddressSource.Echo _ -> true;
-        };
-    }
-
-    /** Returns true if this node's copy of the host is not meant for the internet. */
-    public boolean keepsPrivate(String host) {
-        return !isPublic && !published.contains(host);
+    /** Returns true if the owner has said that the internet does not reach the node. */
+    boolean saysPrivate() {
+        return declared && !isPublic;
     }
 }

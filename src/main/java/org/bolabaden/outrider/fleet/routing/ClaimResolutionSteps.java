@@ -17,7 +17,6 @@ import org.bolabaden.outrider.fleet.discovery.hops.NodeMoves;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughReport;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouteClassifier;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PrivatePassthroughNames;
 import org.bolabaden.outrider.fleet.discovery.passthrough.UnavailablePassthroughCopies;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredServicesMergeResult;
@@ -102,12 +101,14 @@ record ClaimResolutionSteps(
             DiscoveredServicesMergeResult shared = turnApplier.addTo(
                     DiscoveredServicesMergeResult.of(configured.settings(), registry, mergeInput, choices, services),
                     labelled.names());
+            Registry open = new PrivateSiteApplier(exposure, choices, shared.refused()).addTo(shared.registry());
+            Registry entered =
+                    new StricterEntryPoint(choices.routesByNode(), turnApplier.nodes(), exposure).addTo(open);
             return ConfigWithDiscoveredServices.of(
                     labelled.configured(),
                     mergeInput,
                     choices,
-                    new StricterEntryPoint(choices.routesByNode(), turnApplier.nodes(), exposure)
-                            .addTo(new PrivateSiteApplier(exposure, choices).addTo(shared)),
+                    new DiscoveredServicesMergeResult(shared.routes(), shared.unserved(), shared.refused(), entered),
                     previous.state,
                     input.now());
         });
@@ -158,7 +159,7 @@ record ClaimResolutionSteps(
                             ranked,
                             TlsPassthroughDiscoveryAdapter.peers(all, choices, outages)
                                     .closedTo(former)
-                                    .with(new PrivatePassthroughNames(exposure, rules)),
+                                    .with(exposure, rules),
                             input.passthrough(),
                             input.now());
                 });
@@ -190,6 +191,7 @@ record ClaimResolutionSteps(
                 passthrough,
                 notes,
                 holders,
+                exposure,
                 input.drains(),
                 unanswered,
                 before,
@@ -199,7 +201,7 @@ record ClaimResolutionSteps(
                 inputs,
                 () -> GoneServicesResult.of(
                         new RouteClaimOutcomes(discovered, owners, labelled, passthrough, holders)
-                                .input(claims, configured.registry(), input.drains(), unanswered),
+                                .input(claims, configured.registry(), input.drains(), unanswered, exposure),
                         notes,
                         before,
                         input.now()));

@@ -28,13 +28,15 @@ public final class ExpectedServicesCalculator {
     private ExpectedServicesCalculator() {}
 
     /**
-     * Returns the plan without the services that have ended, and with a service without backends for each other gone
+     * Returns the plan without the services that have ended and the other nodes' private sites, and with a service without backends for each other gone
      * name.
      */
     public static Plan of(Plan plan) {
         PlannedRouting routing = PlannedRouting.of(plan);
         GoneServices gone = routing.gone();
-        if (gone.all().isEmpty()) {
+        if (gone.all().isEmpty()
+                && plan.services().values().stream()
+                        .noneMatch(one -> one.service().isPrivateElsewhere())) {
             return plan;
         }
         Set<ServiceName> ended = gone.ended().keySet();
@@ -45,6 +47,7 @@ public final class ExpectedServicesCalculator {
                 passthrough.stream().map(name -> name.service().name()).collect(Collectors.toSet());
         Map<ServiceName, ServicePlan> services = new LinkedHashMap<>(plan.services());
         services.keySet().removeAll(ended);
+        services.values().removeIf(one -> one.service().isPrivateElsewhere());
         gone.down().forEach((name, copies) -> {
             if (!passthroughNames.contains(name) && !copies.stream().allMatch(GoneService::drained)) {
                 services.putIfAbsent(

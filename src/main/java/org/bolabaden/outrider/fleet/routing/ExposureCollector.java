@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.fleet.routing;
 
-import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -8,7 +7,6 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeAddresses;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.docker.LabelledNames;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
@@ -21,42 +19,29 @@ import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 
 /** The step of {@link FleetRoutingCalculator} that finds which nodes and sites are public. Pure. */
 record ExposureCollector(FleetRoutingInput input, ConfiguredNodes nodes, Map<NodeName, NodeExposure> before) {
-    /** A peer that is out of reach keeps its last report, and one that has never answered is judged by its address. */
-    FleetExposure of(NodeAddresses addresses, FleetRouteClaims claims) {
-        Map<NodeName, NodeExposure> all = new TreeMap<>(before);
-        input.peers().exposures().forEach((peer, reported) -> all.compute(peer, (_, _) -> reported.orElse(null)));
+    /** A peer keeps its last report. A lone Outrider may list machines that run none, and so never answer. */
+    FleetExposure of(FleetRouteClaims claims) {
         NodeSettings settings = input.configured().settings();
-
-        addresses.peers().forEach((peer, its) -> {
-            if (settings.isOfAFleet() && !input.peers().exposures().containsKey(peer)) {
-                all.putIfAbsent(
-                        peer, new NodeExposure(its.stream().anyMatch(NodeExposure::isPublicIpv4), false, List.of()));
-            }
-        });
+        Map<NodeName, NodeExposure> all = new TreeMap<>(before);
+        input.peers()
+                .exposures()
+                .forEach((peer, reported) ->
+                        all.put(peer, reported.orElse(before.getOrDefault(peer, NodeExposure.UNSAID))));
+        if (settings.isOfAFleet()) {
+            nodes.peers().forEach(peer -> all.putIfAbsent(peer, NodeExposure.UNSAID));
+        }
         all.keySet().retainAll(nodes.peers());
-        all.put(
-                nodes.self(),
-                new NodeExposure(
-                        isPublic(settings, addresses), settings.declaredPublic().isPresent(), published(claims)));
-        return new FleetExposure(
-                nodes.self(), all, addresses.ofAll(), !nodes.peers().isEmpty());
-    }
-
-    /** A command that has not read the interfaces goes by what the sidecar has saved. */
-    private boolean isPublic(NodeSettings settings, NodeAddresses addresses) {
-        Optional<List<InetAddress>> interfaces = input.own().publicAddresses();
-        return NodeExposure.isPublic(
-                        settings, Stream.concat(interfaces.orElse(List.of()).stream(), addresses.own().stream()))
-                || (interfaces.isEmpty()
-                        && settings.declaredPublic().isEmpty()
-                        && last().filter(NodeExposure::isPublic).isPresent());
+        Optional<Boolean> said = settings.declaredPublic();
+        all.put(nodes.self(), new NodeExposure(said.orElse(false), said.isPresent(), published(claims)));
+        return new FleetExposure(nodes.self(), all, !nodes.peers().isEmpty());
     }
 
     /** A site whose container has stopped stays as it was, so that its clients can wait for the successor. */
     private List<String> published(FleetRouteClaims claims) {
         List<Container> running =
                 input.own().docker().map(LocalPublishedServices::running).orElse(List.of());
-        List<String> earlier = last().map(NodeExposure::published).orElse(List.of());
+        List<String> earlier =
+                before.getOrDefault(nodes.self(), NodeExposure.UNSAID).published();
         List<LabelledNames> labelled = names(running.stream().filter(OutriderLabels::isPublic));
         List<LabelledNames> all = earlier.isEmpty() ? List.of() : names(running.stream());
         return claims.all().stream()
@@ -79,9 +64,5 @@ record ExposureCollector(FleetRoutingInput input, ConfiguredNodes nodes, Map<Nod
 
     private static boolean make(List<LabelledNames> containers, RouteClaim claim) {
         return containers.stream().anyMatch(names -> names.make(claim));
-    }
-
-    private Optional<NodeExposure> last() {
-        return Optional.ofNullable(before.get(nodes.self()));
     }
 }

@@ -16,6 +16,7 @@ import org.bolabaden.outrider.fleet.discovery.hops.NodeMoves;
 import org.bolabaden.outrider.fleet.discovery.hops.TraefikHopRemedies;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouteClassifier;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
+import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.docker.RouterLabelSettings;
 import org.bolabaden.outrider.fleet.gone.GoneNotes;
@@ -46,8 +47,8 @@ import org.bolabaden.outrider.fleet.routing.services.TurnApplier;
  *       steps read.
  *   <li>The stored holders of ports and of copies are brought up to date ({@link HolderState}).
  *   <li>Claims to host names compete, by Traefik's labels and by {@code outrider.http}.
- *   <li>The winners become services: first those of Outrider's labels, then those of Traefik's. Those of private nodes are
- *       kept from the internet ({@link PrivateSiteApplier}).
+ *   <li>The winners become services: first those of Outrider's labels, then those of Traefik's. A public node
+ *       leaves the private copies out ({@link PrivateSiteApplier}).
  *   <li>The names that cannot end their TLS here are passed through.
  *   <li>The names whose container or node is gone are judged: down, replaced, removed or forgotten.
  *   <li>The table of names, and the small files for the proxies, follow from all that
@@ -94,7 +95,7 @@ public final class FleetRoutingCalculator {
         if (input.configured().settings().discovery().isEmpty()) {
             return RoutingWithoutDiscovery.decide(input, previous);
         }
-        return new FleetRoutingCalculator(input, previous).decide();
+        return new FleetRoutingCalculator(input.withoutOpenPorts(), previous).decide();
     }
 
     /** Until Docker has answered, the labels that an earlier process knew count. */
@@ -128,7 +129,7 @@ public final class FleetRoutingCalculator {
         FleetRouteClaims claims = claims(choices, ranked.all());
         HolderState holderState = holders(choices, claims, ranked.ranks(), nodes, notes);
         HolderOutcome holderOutcome = holderState.holders();
-        FleetExposure exposure = exposure(choices, claims);
+        FleetExposure exposure = exposure(claims);
         ClaimResolutionSteps resolution =
                 new ClaimResolutionSteps(input, previous, configured, configuredNodes, exposure, steps);
         HostNameOwners owners = resolution.owners(choices, claims, nodes, notes, holderOutcome);
@@ -150,7 +151,7 @@ public final class FleetRoutingCalculator {
         SavedRouting saved =
                 assembler.saved(holders.stored(), ranked.all(), report, labelled, labels, gone.notes(), exposure);
         PlannedRouting planned = new PlannedRouting(
-                assembler.names(choices, claims, owners, labelled, passthrough, gone.goneServices()),
+                assembler.names(choices, exposure, claims, owners, labelled, passthrough, gone.goneServices()),
                 passthroughServices,
                 passthrough.relays(),
                 assembler.ownFiles(choices, moves, challenges, passthrough),
@@ -171,13 +172,7 @@ public final class FleetRoutingCalculator {
                 exposure.byNode());
         DiscoveryRoutingResult details = new DiscoveryRoutingResult(
                 input, discovered, labelled, passthrough, challenges, gone.own(), saved, next);
-        return new RoutingDecision(
-                discovered.running(),
-                planned,
-                report,
-                Optional.of(details),
-                next,
-                assembler.closed(exposure, claims, choices));
+        return new RoutingDecision(discovered.running(), planned, report, Optional.of(details), next, exposure);
     }
 
     private NodeMoves moves(ReportedRoutes routes) {
@@ -213,20 +208,18 @@ public final class FleetRoutingCalculator {
                 () -> FleetRouteClaims.of(choices.routesByNode(), routes.containers()));
     }
 
-    private FleetExposure exposure(HopChoices choices, FleetRouteClaims claims) {
-        List<Object> own =
-                List.of(input.own().publicAddresses(), input.own().docker().map(LocalPublishedServices::running));
+    private FleetExposure exposure(FleetRouteClaims claims) {
+        Optional<List<Container>> running = input.own().docker().map(LocalPublishedServices::running);
         return steps.of(
                 FleetExposure.class,
                 List.of(
                         input.configured(),
                         configuredNodes,
-                        own,
+                        running,
                         input.peers().exposures(),
                         previous.exposures,
-                        choices.nodes(),
                         claims),
-                () -> new ExposureCollector(input, configuredNodes, previous.exposures).of(choices.nodes(), claims));
+                () -> new ExposureCollector(input, configuredNodes, previous.exposures).of(claims));
     }
 
     private HolderState holders(

@@ -1,8 +1,6 @@
 package org.bolabaden.outrider.fleet.routing;
 
-import java.net.InetAddress;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -49,6 +47,22 @@ public record FleetRoutingInput(
         this(configured, own, peers, connectivity, passthrough, drains, now, false, Map.of());
     }
 
+    /** Returns this input without the containers whose ports are wrong on a node that the internet may reach. */
+    FleetRoutingInput withoutOpenPorts() {
+        Optional<LocalPublishedServices> docker =
+                own.docker.map(all -> configured.settings().declaredPublic().orElse(true) ? all.onPublicNode() : all);
+        OwnNode left = new OwnNode(
+                own.traefik,
+                docker,
+                own.freePorts,
+                own.caCertificates,
+                own.caCertificatesCopied,
+                own.relayPort,
+                own.filtered);
+        return new FleetRoutingInput(
+                configured, left, peers, connectivity, passthrough, drains, now, recovering, checked);
+    }
+
     /**
      * What runs on this node.
      *
@@ -59,7 +73,6 @@ public record FleetRoutingInput(
      * @param caCertificatesCopied false while HAProxy's copy of these certificates cannot be written
      * @param relayPort the port at which this node answers the other nodes' HTTP-01 challenges; empty if it does not
      * @param filtered whether Traefik is behind the installer's Docker filter, which keeps refused containers from it
-     * @param publicAddresses the public IPv4 addresses of its interfaces; empty if these were not read
      */
     public record OwnNode(
             Optional<TraefikPollResult> traefik,
@@ -68,8 +81,7 @@ public record FleetRoutingInput(
             String caCertificates,
             boolean caCertificatesCopied,
             OptionalInt relayPort,
-            boolean filtered,
-            Optional<List<InetAddress>> publicAddresses) {
+            boolean filtered) {
 
         /** Creates the input of a node whose Traefik reads Docker directly. */
         public OwnNode(
@@ -79,7 +91,7 @@ public record FleetRoutingInput(
                 String caCertificates,
                 boolean caCertificatesCopied,
                 OptionalInt relayPort) {
-            this(traefik, docker, freePorts, caCertificates, caCertificatesCopied, relayPort, false, Optional.empty());
+            this(traefik, docker, freePorts, caCertificates, caCertificatesCopied, relayPort, false);
         }
 
         /** Returns the input of a node on which nothing was read yet. */

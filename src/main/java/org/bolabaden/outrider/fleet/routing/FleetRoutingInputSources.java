@@ -47,7 +47,7 @@ final class FleetRoutingInputSources implements AutoCloseable {
     private final RoutingDecisionLoop.Inputs inputs;
     private final InstantSource clock;
     private final NodeCaCertificates caCertificates = new NodeCaCertificates();
-    private final PublicInterfaceAddresses publicAddresses = new PublicInterfaceAddresses();
+
     private final AcmeChallengeRelay relay;
 
     final SettingsFromHaproxyConfig fromOutput;
@@ -184,8 +184,7 @@ final class FleetRoutingInputSources implements AutoCloseable {
                 caCertificates.text(configured.settings()),
                 inputs.caCopyFault().get().isEmpty(),
                 relayPort,
-                filter.isPresent(),
-                Optional.of(publicAddresses.get()));
+                filter.isPresent());
         return new FleetRoutingInput(
                 configured,
                 own,

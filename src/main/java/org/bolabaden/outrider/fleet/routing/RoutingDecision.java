@@ -1,17 +1,24 @@
 package org.bolabaden.outrider.fleet.routing;
 
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.ConfigWithDiscoveredServices;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.docker.ContainerInTransition;
 import org.bolabaden.outrider.fleet.docker.ContainerStates;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
+import org.bolabaden.outrider.fleet.ownership.FleetExposure;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
+import org.bolabaden.outrider.fleet.routing.services.PrivateSiteCauses;
 import org.bolabaden.outrider.plan.Planner;
-import org.bolabaden.outrider.support.cause.ClosedByDefault;
+import org.bolabaden.outrider.support.cause.Cause;
 
 /**
  * One decision of {@link FleetRoutingCalculator}: who serves each name, and what this node has to write, tell and keep
@@ -21,7 +28,7 @@ import org.bolabaden.outrider.support.cause.ClosedByDefault;
  * @param planned what the plan takes besides these services
  * @param report what this node tells its peers
  * @param discovered the details; empty if discovery is off
- * @param closed the sites that public nodes keep from the internet by default
+ * @param exposure which nodes and sites are public
  */
 public record RoutingDecision(
         Configuration running,
@@ -29,7 +36,14 @@ public record RoutingDecision(
         LocalRoutingReport report,
         Optional<DiscoveryRoutingResult> discovered,
         PreviousRoutingState previous,
-        List<ClosedByDefault> closed) {
+        FleetExposure exposure) {
+
+    /** Returns the causes for what is not served here because it is private. */
+    public Stream<Cause> privateSites(Instant now) {
+        Map<NodeName, NodeRoutes> routes =
+                state().map(state -> state.choices().routesByNode()).orElse(Map.of());
+        return new PrivateSiteCauses(exposure, running.registry(), routes).all(now);
+    }
 
     Optional<ConfigWithDiscoveredServices> state() {
         return discovered.map(DiscoveryRoutingResult::state);

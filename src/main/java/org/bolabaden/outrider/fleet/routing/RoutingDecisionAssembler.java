@@ -41,12 +41,10 @@ import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.fleet.routing.services.HostNameOwners;
-import org.bolabaden.outrider.fleet.routing.services.PrivateSiteNotes;
 import org.bolabaden.outrider.fleet.routing.services.ServicesFromOutriderLabels;
 import org.bolabaden.outrider.fleet.traefik.PlannedProxyFiles;
 import org.bolabaden.outrider.fleet.traefik.UserDynamicFile;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
-import org.bolabaden.outrider.support.cause.ClosedByDefault;
 import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 
 /**
@@ -59,8 +57,6 @@ record RoutingDecisionAssembler(
         FleetRoutingInput input, Configuration configured, ConfiguredNodes nodes, RoutingStepCache steps) {
 
     private record Awaited(boolean any) {}
-
-    private record Closed(List<ClosedByDefault> all) {}
 
     private record LabelFaults(List<SiteRequestPathFault> all) {}
 
@@ -82,7 +78,7 @@ record RoutingDecisionAssembler(
                         own.containers(),
                         gone.report(nodes.self()),
                         holders,
-                        exposure.own()));
+                        Optional.of(exposure.of(nodes.self()))));
     }
 
     SavedRouting saved(
@@ -103,6 +99,7 @@ record RoutingDecisionAssembler(
 
     RequestedNames names(
             HopChoices choices,
+            FleetExposure exposure,
             FleetRouteClaims claims,
             HostNameOwners owners,
             ServicesFromOutriderLabels labelled,
@@ -111,11 +108,12 @@ record RoutingDecisionAssembler(
         Optional<TraefikConfig> traefik = input.own().traefik().map(TraefikPollResult::config);
         return steps.of(
                 RequestedNames.class,
-                List.of(configured, traefik, choices, claims, owners, labelled, passthrough.names(), gone),
+                List.of(configured, traefik, choices, exposure, claims, owners, labelled, passthrough.names(), gone),
                 () -> RequestedNames.of(Stream.concat(
                         RequestedNames.written(configured.registry()),
                         new GoneNameRetention(gone, claims)
-                                .among(new ContainerRequestedHosts(choices, owners, labelled, passthrough.names())
+                                .among(new ContainerRequestedHosts(
+                                                choices, exposure, owners, labelled, passthrough.names())
                                         .all(claims, traefik)))));
     }
 
@@ -160,12 +158,6 @@ record RoutingDecisionAssembler(
                         .challenges(challenges, relayPort)
                         .passthrough(passthrough)
                         .with(NodeCaCertificates.desiredCopy(configured.settings(), moves.hops(), caCertificates)));
-    }
-
-    List<ClosedByDefault> closed(FleetExposure exposure, FleetRouteClaims claims, HopChoices choices) {
-        PrivateSiteNotes notes = new PrivateSiteNotes(exposure, configured.registry(), claims, choices.routesByNode());
-        return steps.of(Closed.class, List.of(notes), () -> new Closed(notes.all()))
-                .all();
     }
 
     boolean awaitsNodes(NodeMoves moves) {

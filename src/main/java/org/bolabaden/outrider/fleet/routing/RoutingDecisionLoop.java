@@ -354,7 +354,7 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
         RoutingDecision last = routing.get();
         return Stream.of(
                         last.discovered().stream().flatMap(details -> details.causes(now).stream()),
-                        last.closed().stream().map(closed -> closed.note(now)),
+                        last.privateSites(now),
                         last.planned().passthrough().stream()
                                 .flatMap(name -> Stream.concat(name.outOfTurn(now).stream(), name.split(now).stream())))
                 .flatMap(Function.identity())

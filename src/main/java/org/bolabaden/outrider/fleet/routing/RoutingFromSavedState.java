@@ -1,13 +1,22 @@
 package org.bolabaden.outrider.fleet.routing;
 
+import java.io.IOException;
 import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.PeerList;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.routes.HopSecret;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshotFile;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeCaCertificates;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughObservedState;
+import org.bolabaden.outrider.fleet.ownership.FleetExposure;
+import org.bolabaden.outrider.fleet.ownership.NodeExposure;
+import org.bolabaden.outrider.fleet.peers.PeerReportsFile;
 import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
 import org.bolabaden.outrider.fleet.routing.saved.RoutingStateStore;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
@@ -23,11 +32,20 @@ public final class RoutingFromSavedState {
         return added(settings, registry).services().size() - registry.services().size();
     }
 
-    /** Returns the registry with the discovered services added; unchanged if discovery is off. */
+    /** Returns the registry with the discovered services added, and without the copies that this node withholds. */
     public static Registry added(NodeSettings settings, Registry registry) {
-        if (settings.discovery().isEmpty()) {
-            return registry;
-        }
+        return settings.discovery().isEmpty() && PeerList.of(settings, registry).isEmpty()
+                ? registry
+                : decide(settings, registry).running().registry();
+    }
+
+    /** Returns what the nodes have said about being public. */
+    public static FleetExposure exposure(NodeSettings settings, Registry registry) {
+        Registry nodesAlone = registry.with(Map.of(), "nodes");
+        return decide(settings, nodesAlone).exposure();
+    }
+
+    private static RoutingDecision decide(NodeSettings settings, Registry registry) {
         Instant now = Instant.now();
         Configuration configured = new Configuration(settings, registry, now);
         // The sidecar reports an unreadable file. A command goes on without that file's services.
@@ -35,7 +53,7 @@ public final class RoutingFromSavedState {
         FleetRoutingInput input = new FleetRoutingInput(
                 configured,
                 FleetRoutingInput.OwnNode.unread(new NodeCaCertificates().text(settings)),
-                LatestPeerReports.NONE,
+                LatestPeerReports.NONE.withExposures(settings.discovery().isPresent() ? Map.of() : reported(settings)),
                 new FleetRoutingInput.Connectivity(
                         HopProbeSnapshotFile.in(settings.stateDir()).read(),
                         saved.links(configured),
@@ -43,8 +61,18 @@ public final class RoutingFromSavedState {
                 PassthroughObservedState.NONE,
                 Drains.NONE,
                 now);
-        return FleetRoutingCalculator.decide(input, PreviousRoutingState.of(saved, configured, HopSecret.random(), now))
-                .running()
-                .registry();
+        return FleetRoutingCalculator.decide(
+                input, PreviousRoutingState.of(saved, configured, HopSecret.random(), now));
+    }
+
+    /** Without discovery, only the peers' saved reports tell who is public. */
+    private static Map<NodeName, Optional<NodeExposure>> reported(NodeSettings settings) {
+        try {
+            return PeerReportsFile.in(settings.stateDir()).read().entrySet().stream()
+                    .collect(Collectors.toMap(
+                            Map.Entry::getKey, peer -> peer.getValue().exposure()));
+        } catch (IOException reportedByTheSidecar) {
+            return Map.of();
+        }
     }
 }

@@ -14,15 +14,13 @@ import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.fleet.routing.services.PrivateSiteApplier;
-import org.bolabaden.outrider.fleet.routing.services.PrivateSiteNotes;
-import org.bolabaden.outrider.support.cause.ClosedByDefault;
 
 /**
- * The decision of a node that reads no labels. Its services are those of services.yaml, with the backends on private
- * nodes kept from the internet. Pure.
+ * The decision of a node that reads no labels. Its services are those of services.yaml, without the backends that it
+ * withholds. Pure.
  */
 final class RoutingWithoutDiscovery {
-    private record Restricted(Configuration running, FleetExposure exposure, List<ClosedByDefault> closed) {}
+    private record Restricted(Configuration running, FleetExposure exposure) {}
 
     private RoutingWithoutDiscovery() {}
 
@@ -31,7 +29,7 @@ final class RoutingWithoutDiscovery {
         RoutingStepCache steps = new RoutingStepCache(previous.results);
         Restricted restricted = steps.after(
                 Restricted.class,
-                List.of(configured, input.own().publicAddresses(), input.peers().exposures()),
+                List.of(configured, input.peers().exposures()),
                 last -> restricted(input, last.map(Restricted::running)));
         PlannedRouting planned = new PlannedRouting(
                 RequestedNames.of(RequestedNames.written(configured.registry())),
@@ -44,25 +42,25 @@ final class RoutingWithoutDiscovery {
         return new RoutingDecision(
                 restricted.running(),
                 planned,
-                LocalRoutingReport.of(restricted.exposure().own()),
+                LocalRoutingReport.of(
+                        restricted.exposure().of(restricted.exposure().self())),
                 Optional.empty(),
                 previous.with(steps.kept()),
-                restricted.closed());
+                restricted.exposure());
     }
 
     private static Restricted restricted(FleetRoutingInput input, Optional<Configuration> last) {
         Configuration configured = input.configured();
         HopChoices hops =
                 HopChoices.of(configured.settings(), configured.registry(), Map.of(), HopProbeSnapshot.NOTHING);
-        FleetRouteClaims none = FleetRouteClaims.of(Map.of(), Map.of());
-        FleetExposure exposure =
-                new ExposureCollector(input, ConfiguredNodes.of(configured), Map.of()).of(hops.nodes(), none);
-        Registry all = new PrivateSiteApplier(exposure, hops).addTo(configured.registry());
+
+        FleetExposure exposure = new ExposureCollector(input, ConfiguredNodes.of(configured), Map.of())
+                .of(FleetRouteClaims.of(Map.of(), Map.of()));
+        Registry all = new PrivateSiteApplier(exposure, hops, List.of()).addTo(configured.registry());
         // A configuration is dated when it changes, so that a later one is recognised by its time.
         boolean asWritten = all.equals(configured.registry())
                 && last.filter(before -> before.at().isAfter(configured.at())).isEmpty();
         Configuration running = asWritten ? configured : new Configuration(configured.settings(), all, input.now());
-        return new Restricted(
-                running, exposure, new PrivateSiteNotes(exposure, configured.registry(), none, Map.of()).all());
+        return new Restricted(running, exposure);
     }
 }

@@ -41,7 +41,7 @@ public record PassthroughRouters(
 
     private static final String PREFIX = ":passed:";
     private static final String MISDIRECTED = ":passed:misdirected";
-    private static final String PRIVATE = ":passed:private";
+
     private static final String CLOSED = ":passed:closed:";
     private static final String TO = ":passed:to:";
     private static final String BACK = ":passed:back:";
@@ -52,18 +52,12 @@ public record PassthroughRouters(
      * A TCP router that passes TLS through.
      *
      * @param owner the node or relay that gets the connections, with the client's address; empty if they are closed
-     * @param allowed its IP allowlist; empty if it admits all clients
      */
-    public record Tcp(
-            String name, String rule, int priority, String entryPoint, Optional<Endpoint> owner, List<String> allowed) {
-        /** Creates a router that admits all clients. */
-        public Tcp(String name, String rule, int priority, String entryPoint, Optional<Endpoint> owner) {
-            this(name, rule, priority, entryPoint, owner, List.of());
-        }
+    public record Tcp(String name, String rule, int priority, String entryPoint, Optional<Endpoint> owner) {
 
         /** Returns this router with another destination. */
         public Tcp to(Endpoint other) {
-            return new Tcp(name, rule, priority, entryPoint, Optional.of(other), allowed);
+            return new Tcp(name, rule, priority, entryPoint, Optional.of(other));
         }
     }
 
@@ -173,19 +167,9 @@ public record PassthroughRouters(
         String service = router.owner()
                 .map(owner -> (router.name().startsWith(OWN) ? BACK : TO) + owner.host() + ":" + owner.port())
                 .orElse(CLOSED + version);
-        OutriderOwnedRouter written = OutriderOwnedRouter.tcp(
-                        PREFIX + router.name(), router.rule(), router.priority(), service)
+        file.add(OutriderOwnedRouter.tcp(PREFIX + router.name(), router.rule(), router.priority(), service)
                 .at(List.of(router.entryPoint()))
-                .passingTlsThrough();
-        if (router.allowed().isEmpty()) {
-            file.add(written);
-        } else {
-            file.add(written.with("middlewares", List.of(PRIVATE)))
-                    .define(
-                            ConfigElementKind.TCP_MIDDLEWARE,
-                            PRIVATE,
-                            Map.of("ipAllowList", Map.of("sourceRange", router.allowed())));
-        }
+                .passingTlsThrough());
         router.owner()
                 .map(owner ->
                         Map.of("proxyProtocol", Map.of("version", 2), "servers", List.of(Map.of("address", owner))))

@@ -43,6 +43,9 @@ final class RequestPathFinder {
         last.begin(List.of(settings, traefik.map(TraefikPathFinder::sharedInputs)));
         List<RequestPath> all = new ArrayList<>();
         for (ServicePlan planned : plan.services().values()) {
+            if (planned.service().isPrivateElsewhere()) {
+                continue;
+            }
             ProbedService probed = ProbedService.of(planned, byHost);
             Optional<HaproxyFrontends.Reading> own =
                     haproxy.map(read -> read.about(planned.service().name()));

@@ -10,7 +10,6 @@ import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.names.HostName;
-import org.bolabaden.outrider.support.names.PrivateNames;
 
 /**
  * Follows a client who comes to this node, step by step. It reads the state and its overview, so the two cannot
@@ -207,32 +206,17 @@ public final class RequestPathTracer {
                 || state.proxyObservations()
                         .routed()
                         .contains(destination.service().name().value())) {
-            return StepResult.passed(
-                    RequestPathStep.ROUTER,
-                    "Traefik on " + self + " takes the request" + clients(destination.service()));
+            return StepResult.passed(RequestPathStep.ROUTER, "Traefik on " + self + " takes the request");
         }
         if (way.filter(seen -> seen.result().passes() || seen.result() == PathObservation.Result.ERRORS)
                 .isPresent()) {
-            return StepResult.passed(
-                    RequestPathStep.ROUTER,
-                    "the proxy on " + self + " takes the request" + clients(destination.service()));
+            return StepResult.passed(RequestPathStep.ROUTER, "the proxy on " + self + " takes the request");
         }
         return StepResult.unknown(
                 RequestPathStep.ROUTER,
                 destination.serving()
                         ? "Outrider has not read Traefik's router for the name"
                         : "not tested, because no backend is serving");
-    }
-
-    private String clients(Service service) {
-        if (!service.site().access().privateClients().limit()) {
-            return "";
-        }
-        return ", only from private clients"
-                + (PrivateNames.isPrivateName(host)
-                        ? ": the name is private"
-                        : ": its copy is on a private node. To publish it, write 'public: true' into that node's watcher.yaml,"
-                                + " or give the container the label 'outrider.public: true', or its entry in services.yaml 'public: true'");
     }
 
     private StepResult hop(RequestPathDestination destination, Backend backend) {

@@ -94,8 +94,8 @@ final class ServiceFaultDiagnoser {
     List<Cause> causes(Set<String> failed) {
         List<Cause> causes = new ArrayList<>();
         Set<String> stopped = input.noted().stream()
-                .filter(cause -> cause.kind() == CauseKind.GONE)
-                .map(Cause::subject)
+                .filter(cause -> cause.kind() == CauseKind.GONE || cause.kind() == CauseKind.CLOSED_BY_DEFAULT)
+                .flatMap(cause -> cause.down().stream())
                 .collect(Collectors.toSet());
         for (OfService service : input.services()) {
             List<OfBackend> faulty = service.backends().stream()

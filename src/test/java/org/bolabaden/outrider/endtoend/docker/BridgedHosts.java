@@ -57,6 +57,7 @@ final class BridgedHosts implements AutoCloseable {
                 (umask 077; echo the-token-of-these-three-hosts >/etc/bolabaden/peers_token)
                 cat >/etc/bolabaden/watcher.yaml <<'END'
                 api: {listen: "%4$s:9180"}
+                public: true
                 peers: {token_file: peers_token}
                 state_dir: /var/lib/bolabaden/outrider
                 discovery: {ca_file: /etc/site/certificate/site.pem, hop_bind: "172.17.0.1:9444"}

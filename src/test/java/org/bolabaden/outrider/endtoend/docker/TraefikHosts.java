@@ -128,6 +128,7 @@ final class TraefikHosts implements Cluster, AutoCloseable {
               - {input: "builtin:traefik-http", output: /etc/traefik/dynamic/outrider.yaml}
               - {input: "builtin:haproxy-tcp", output: /etc/haproxy/tcp.cfg}
             api: {listen: "%2$s:9180"}
+            public: true
             peers: {token_file: peers_token}
             state_dir: /var/lib/bolabaden/outrider
             END

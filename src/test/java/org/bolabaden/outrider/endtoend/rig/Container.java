@@ -28,6 +28,9 @@ public record Container(
     /** The label by which a test names the image. */
     public static final String IMAGE = "test.image";
 
+    // Outrider connects to the node's own address, and only asks whether this one is private.
+    private static final String PRIVATE_ADDRESS = "10.0.0.1";
+
     public Container {
         labels = Map.copyOf(labels);
     }
@@ -114,7 +117,15 @@ public record Container(
                 labels,
                 "Ports",
                 ports.entrySet().stream()
-                        .map(port -> Map.of("PrivatePort", port.getKey(), "PublicPort", port.getValue(), "Type", "tcp"))
+                        .map(port -> Map.of(
+                                "IP",
+                                PRIVATE_ADDRESS,
+                                "PrivatePort",
+                                port.getKey(),
+                                "PublicPort",
+                                port.getValue(),
+                                "Type",
+                                "tcp"))
                         .toList(),
                 "HostConfig",
                 Map.of("NetworkMode", network()),

@@ -30,6 +30,7 @@ public final class NodeOutrider extends Daemon {
     NodeOutrider(FleetNode node, Fleet fleet) {
         super(node, "outrider");
         watcher.put("node", node.name());
+        watcher.put("public", "true");
         watcher.put("source", fleet.servicesFile().toString());
         watcher.put("state_dir", node.directory().resolve("state").toString());
         watcher.put("api", "{listen: '%s:%d'}".formatted(node.privateAddress(), API_PORT));

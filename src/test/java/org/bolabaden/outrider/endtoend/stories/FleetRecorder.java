@@ -137,7 +137,7 @@ class FleetRecorder {
         fleet.node(1).write("import/bought.pem", vendor.issue("*.example.org").withKey());
         fleet.node(1).serveContainers(9302);
         docker.runs("""
-                [{"Names": ["/git"], "Labels": {"outrider.tcp": "2222:80"}, "Ports": [{"PrivatePort": 80, "PublicPort": 9302}]},
+                [{"Names": ["/git"], "Labels": {"outrider.tcp": "2222:80"}, "Ports": [{"IP": "10.0.0.1", "PrivatePort": 80, "PublicPort": 9302}]},
                  {"Names": ["/pad"], "Labels": {"outrider.http": "pad.example.org"}, "Ports": [{"PrivatePort": 80, "PublicPort": 9302}]}]
                 """);
     }

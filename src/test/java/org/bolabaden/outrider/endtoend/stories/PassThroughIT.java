@@ -121,16 +121,16 @@ class PassThroughIT {
     }
 
     @Test
-    void anotherPortIsServedWhereANodeHasAnEntryPointThereAndToStrangersOnlyIfItsNameIsListed() {
+    void anotherPortIsServedWhereANodeHasAnEntryPointThereAndOnlyIfItsNameIsListed() {
         ClientRequest sql = ClientRequest.of("https://sql.example.org:5432/");
         fleet.services("discovery: {names: ['*.example.org']}");
         PassthroughSites.publish(
                 alder, "sql", "", "entryPoints: [db], tls: {}", PassthroughSites.address(alder, "sql", false));
 
-        Reports.eventually(
-                () -> assertThat(ask(Source.LAN, birch, sql).container()).isEqualTo("sql"));
-        assertThat(ask(Source.STRANGER, birch, sql).reachedContainer()).isFalse();
+        Reports.awaitCause(birch, "sql.example.org", "well closed_by_default");
         Reports.awaitCause(alder, "sql.example.org", "well closed_by_default");
+        assertThat(ask(Source.STRANGER, birch, sql).reachedContainer()).isFalse();
+        assertThat(ask(Source.LAN, birch, sql).reachedContainer()).isFalse();
 
         fleet.services("discovery: {names: ['*', sql.example.org]}");
 

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.bolabaden.outrider.endtoend.rig.AuthServer;
 import org.bolabaden.outrider.endtoend.rig.ClientRequest;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
@@ -27,7 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** alder stands at home without a public address, and has joined the public nodes birch and cedar. */
+/** alder is private, although it has a public address, as behind a firewall. It has joined the public nodes birch and
+ * cedar. The office's address stands for a load balancer's or a tunnel's too. */
 @GuardsOrWrites
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PrivateNodesIT {
@@ -50,7 +50,7 @@ class PrivateNodesIT {
         cedar = fleet.node(3);
         stranger = fleet.client(Source.STRANGER);
         office = fleet.client(Source.LAN);
-        fleet.network().ip("alder", "addr del " + alder.publicAddress() + "/24 dev eth0");
+
         alder.outrider().set("public", "false");
         fleet.services("""
             http:
@@ -109,39 +109,28 @@ class PrivateNodesIT {
                 "https://listed.example.org/",
                 "http://nas.home.arpa/"
             })
-    void aPublicNodeGivesAPrivateNodesSiteOnlyToPrivateClients(String url) {
-        office.awaitStatus(200, birch, url);
+    void aPublicNodeServesAPrivateNodesSiteToNoClient(String url) {
+        office.awaitStatus(200, alder, url);
 
-        assertThat(stranger.ask(birch, url).status()).isEqualTo(403);
+        stranger.awaitStatus(503, birch, url);
+        assertThat(office.ask(birch, url).status()).isEqualTo(503);
     }
 
     @Test
-    void itPassesTlsThroughOnlyForPrivateClients() {
+    void itPassesNoPrivateNameThrough() {
+        PassthroughSites.awaitServed(fleet, birch, "mail", alder);
         ClientRequest vault = ClientRequest.of(Sites.url("vault"));
-        Reports.eventually(() -> assertThat(
-                        PassthroughSites.ask(fleet, Source.LAN, birch, vault).status())
-                .isEqualTo(200));
 
-        assertThat(PassthroughSites.ask(fleet, Source.STRANGER, birch, vault).status())
-                .isNotEqualTo(200);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"photos", "bare", "listed"})
-    void aTunnelAtAPrivateAddressIsNoPrivateClient(String site) {
-        office.awaitStatus(200, birch, Sites.url(site));
-
-        assertThat(office.ask(
-                                birch,
-                                ClientRequest.of(Sites.url(site)).with("Cf-Connecting-Ip", Source.STRANGER.address()))
-                        .status())
-                .isEqualTo(418);
+        assertThat(PassthroughSites.ask(fleet, Source.LAN, alder, vault).status())
+                .isEqualTo(200);
+        assertThat(List.of(Source.LAN, Source.STRANGER))
+                .noneMatch(source ->
+                        PassthroughSites.ask(fleet, source, birch, vault).reachedContainer());
     }
 
     @Test
     void publishedSitesAndThoseOfPublicNodesAreForAllClients() {
         stranger.awaitStatus(200, birch, Sites.url("given"));
-        PassthroughSites.awaitServed(fleet, birch, "mail", alder);
         stranger.awaitStatus(200, birch, Sites.url("shop"));
         office.awaitStatus(200, alder, Sites.url("shop"));
     }
@@ -161,49 +150,55 @@ class PrivateNodesIT {
     void aLoginOnThePrivateNodeClosesThePublicCopyAndPublishesNothing() {
         ClientRequest board = ClientRequest.of(Sites.url("board"));
         for (FleetNode node : List.of(birch, cedar)) {
-            office.awaitStatus(401, node, Sites.url("board"));
-
-            assertThat(office.ask(node, board.loggedIn()).seen("node")).isEqualTo(alder.name());
-            assertThat(stranger.ask(node, board.loggedIn()).status()).isEqualTo(403);
+            stranger.awaitStatus(503, node, board);
+            Reports.awaitCause(node, "board.example.org", "down closed_by_default");
         }
-        Reports.awaitCause(cedar, "board.example.org", "trouble guards");
+        office.awaitStatus(401, alder, board);
 
         cedar.docker().remove("board");
     }
 
     @Test
-    void theStatusNamesThePrivateSitesWithoutCallingThemAFault() {
-        Stream.of("photos", "listed", "bare", "vault")
-                .forEach(site -> Reports.awaitCause(birch, site + ".example.org", "well closed_by_default"));
+    void aPublicNodeDoesNotMissThePrivateSitesAndExplainsThem() {
+        stranger.awaitStatus(503, birch, Sites.url("photos"));
+
+        assertThat(birch.outrider().run("status").text()).doesNotContain("photos", "listed", "vault");
+        assertThat(birch.outrider().run("explain", "listed.example.org").text())
+                .contains("is private", "'public: true'");
     }
 
     @Test
-    @Order(Integer.MAX_VALUE - 2)
-    void thePrivateCopyDoesNotStandInForStrangers() {
-        cedar.docker().stop("wiki");
+    void aPrivateNodeSimulatesWhatThePublicOnesWouldLose() {
+        stranger.awaitStatus(200, birch, Sites.url("wiki"));
 
-        stranger.awaitStatus(403, birch, Sites.url("wiki"));
-        stranger.awaitStatus(403, cedar, Sites.url("wiki"));
-        office.awaitStatus(200, birch, Sites.url("wiki"));
+        Reports.eventually(() -> assertThat(
+                        alder.outrider().run("simulate", "--down", "cedar").text())
+                .containsPattern("wiki.example.org .*\\n  down at public nodes"));
     }
 
     @Test
     @Order(Integer.MAX_VALUE - 1)
-    void theSitesStayPrivateWhileHaproxyIsDown() {
-        birch.haproxy().kill();
+    void aSiteWithOnlyItsPrivateCopyLeftIsDownAtThePublicNodes() {
+        cedar.docker().stop("wiki");
 
-        office.awaitStatus(200, birch, Sites.url("photos"));
-        assertThat(stranger.ask(birch, Sites.url("photos")).status()).isEqualTo(403);
+        for (FleetNode node : List.of(birch, cedar)) {
+            Reports.awaitCause(node, "wiki.example.org", "down gone");
+            assertThat(office.ask(node, Sites.url("wiki")).reachedContainer()).isFalse();
+        }
+        office.awaitStatus(200, alder, Sites.url("wiki"));
     }
 
     @Test
     @Order(Integer.MAX_VALUE)
-    void oneLinePublishesTheNodeButNoPrivateName() {
+    void withoutItsLineANodeIsPrivateAndWithItPublicButForItsPrivateNames() {
+        alder.outrider().unset("public");
+        Reports.awaitCause(cedar, "photos.example.org", "down closed_by_default");
+        assertThat(office.ask(cedar, Sites.url("photos")).status()).isEqualTo(503);
+        assertThat(alder.outrider().run("lint").text()).contains("alder has not said", "'public: true'");
+
         alder.outrider().set("public", "true");
-        alder.outrider().kill();
-        alder.outrider().start();
 
         stranger.awaitStatus(200, cedar, Sites.url("photos"));
-        assertThat(stranger.ask(cedar, "http://nas.home.arpa/").status()).isEqualTo(403);
+        assertThat(stranger.ask(cedar, "http://nas.home.arpa/").status()).isEqualTo(503);
     }
 }

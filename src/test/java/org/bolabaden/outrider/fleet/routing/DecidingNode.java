@@ -70,7 +70,8 @@ final class DecidingNode {
     DecidingNode(NodeName name, Path directory, Instant now, String services)
             throws IOException, ConfigurationException {
         Files.writeString(
-                directory.resolve("watcher.yaml"), "node: " + name + "\ndiscovery: {docker: /run/docker.sock}\n");
+                directory.resolve("watcher.yaml"),
+                "node: " + name + "\npublic: false\ndiscovery: {docker: /run/docker.sock}\n");
         Files.writeString(
                 directory.resolve("services.yaml"),
                 "version: 1\nnodes: {node1: {address: 10.8.0.1}, node2: {address: 10.8.0.2}}\n" + services);

@@ -115,7 +115,7 @@ class GoneServicesTest {
 
         Host(NodeName name) throws Exception {
             node = new DecidingNode(name, Files.createDirectory(directory.resolve(name.value())), now)
-                    .reconfigured(TEMPLATES + "discovery: {docker: /run/docker.sock}", NODES, now);
+                    .reconfigured(TEMPLATES + "public: false\ndiscovery: {docker: /run/docker.sock}", NODES, now);
         }
 
         void has(Listed... all) {
@@ -545,7 +545,7 @@ class GoneServicesTest {
     @ParameterizedTest
     @EnumSource(names = {"HTTP_ROUTER", "TCP_ROUTER"})
     void withoutDockerTheEndIsForgettingAndNoRecovery(Label label) throws Exception {
-        owner.node.reconfigured(TEMPLATES + "discovery: {}", NODES, now);
+        owner.node.reconfigured(TEMPLATES + "public: false\ndiscovery: {}", NODES, now);
         runsAndEnds(label, CRASHED);
         after(Duration.ofMinutes(9));
         assertThat(other.gone().why(HERE, label.service).orElseThrow()).contains("without discovery.docker");

@@ -7,25 +7,25 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.PrivateClients;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.values.AddressRange;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.routes.TestRoutes;
+import org.bolabaden.outrider.fleet.ownership.NodeExposure;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.fleet.routing.saved.RoutingStateStore;
-import org.bolabaden.outrider.support.cause.ClosedByDefault;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** node1 decides about the sites of node2. Both have private addresses, so a node is public only if it says so. */
+/** node1 decides about the sites of node2.  */
 class PrivateSitesTest {
     private static final Instant NOW = TestRoutes.NOW;
     private static final String DISCOVERY = "discovery: {docker: /run/docker.sock}\n";
     private static final String PUBLIC = "public: true\n";
+    private static final String PRIVATE = "public: false\n";
     private static final String NODES = "nodes: {node1: {address: 10.8.0.1}, node2: {address: 10.8.0.2}}\n";
     private static final String SHOP = "http: {shop.example.org: {backends: ['node2:80']}}";
 
@@ -47,119 +47,143 @@ class PrivateSitesTest {
         return decision.running().registry().services().values().iterator().next();
     }
 
-    private static List<String> allowed(RoutingDecision decision) {
-        return only(decision).site().access().admitted();
+    private static List<NodeName> used(RoutingDecision decision) {
+        return only(decision).backends().stream().map(Backend::node).toList();
+    }
+
+    private static List<String> causes(RoutingDecision decision) {
+        return decision.privateSites(NOW)
+                .map(cause -> cause.condition().word() + " " + cause.title() + ": " + cause.why() + ". " + cause.next())
+                .toList();
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", DISCOVERY})
-    void aPublicNodeGivesAPrivateNodesBackendOnlyToPrivateClientsAndSaysSo(String watcher) throws Exception {
-        RoutingDecision decision = decided(watcher + PUBLIC, watcher, SHOP);
+    @CsvSource({
+        "true, true, shop.example.org, served",
+        "true, false, shop.example.org, private",
+        "true, , shop.example.org, down",
+        "false, true, shop.example.org, served",
+        "false, false, shop.example.org, served",
+        "false, , shop.example.org, served",
+        ", true, shop.example.org, served",
+        ", false, shop.example.org, down",
+        ", , shop.example.org, down",
+        "true, true, nas.lan, private",
+        "true, false, nas.home.arpa, private",
+        ", true, a.b.internal, down",
+        "false, true, nas.local, served"
+    })
+    void theOwnersAnswersDecide(@Nullable Boolean here, @Nullable Boolean there, String host, String outcome)
+            throws Exception {
+        for (String watcher : List.of("", DISCOVERY)) {
+            RoutingDecision decision = decided(
+                    watcher + (here == null ? "" : "public: " + here),
+                    watcher + (there == null ? "" : "public: " + there),
+                    SHOP.replace("shop.example.org", host));
 
-        assertThat(allowed(decision)).isEqualTo(AddressRange.PRIVATE);
-        assertThat(decision.closed())
-                .singleElement()
-                .extracting(ClosedByDefault::line)
-                .asString()
-                .contains("shop.example.org on node2", "'public: true'");
+            assertThat(used(decision)).hasSize(outcome.equals("served") ? 1 : 0);
+            assertThat(only(decision).isPrivateElsewhere()).isEqualTo(outcome.equals("private"));
+            assertThat(causes(decision).stream().filter(cause -> cause.startsWith("down")))
+                    .hasSize(outcome.equals("down") ? 1 : 0);
+            assertThat(causes(decision).isEmpty()).isEqualTo(here != null && there != null);
+            assertThat(causes(decision))
+                    .allSatisfy(cause -> assertThat(cause).contains("'public: true'", "'public: false'"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"203.0.113.2", "2001:db8::2"})
+    void noAddressMakesANodePublic(String address) throws Exception {
+        DecidingNode here = node(TestRoutes.HERE, "", "")
+                .reconfigured(DISCOVERY + PUBLIC, NODES.replace("10.8.0.2", '"' + address + '"') + SHOP, NOW);
+
+        assertThat(used(here.decides(NOW))).isEmpty();
     }
 
     @Test
-    void privateNodesShareWithEachOther() throws Exception {
-        RoutingDecision decision = decided(DISCOVERY, DISCOVERY, SHOP);
+    void theGuessThatTheLastReleaseReportsDoesNotCount() throws Exception {
+        DecidingNode here = node(TestRoutes.HERE, PUBLIC, SHOP);
 
-        assertThat(allowed(decision)).isEmpty();
-        assertThat(decision.closed()).isEmpty();
-    }
-
-    @Test
-    void oneLinePublishesTheNodeOrTheSite() throws Exception {
-        assertThat(allowed(decided(PUBLIC, PUBLIC, SHOP))).isEmpty();
-        assertThat(allowed(decided(PUBLIC, "", SHOP.replace("]}", "], public: true}"))))
+        assertThat(used(here.hears(LocalRoutingReport.of(new NodeExposure(true, false, List.of())))
+                        .decides(NOW)))
                 .isEmpty();
+        assertThat(used(here.hears(LocalRoutingReport.NONE).decides(NOW))).isEmpty();
     }
 
     @Test
-    void aNodeThatCallsItselfPrivateGetsNoNote() throws Exception {
-        RoutingDecision decision = decided(PUBLIC, "public: false\n", SHOP);
+    void aListedServicePublishesItsBackendsButNoPrivateName() throws Exception {
+        String published = SHOP.replace("]}", "], public: true}");
 
-        assertThat(allowed(decision)).isNotEmpty();
-        assertThat(decision.closed()).isEmpty();
+        assertThat(used(decided(PUBLIC, PRIVATE, published))).containsExactly(TestRoutes.OTHER);
+        assertThat(used(decided(PUBLIC, PRIVATE, published.replace("shop.example.org", "nas.lan"))))
+                .isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"peers: {token_file: token}\n", DISCOVERY})
     void aPeerThatHasNeverAnsweredIsPrivate(String watcher) throws Exception {
-        assertThat(allowed(node(TestRoutes.HERE, watcher + PUBLIC, SHOP).decides(NOW)))
-                .isEqualTo(AddressRange.PRIVATE);
+        RoutingDecision decision = node(TestRoutes.HERE, watcher + PUBLIC, SHOP).decides(NOW);
+
+        assertThat(used(decision)).isEmpty();
+        assertThat(causes(decision)).first().asString().startsWith("down node2 has not said");
     }
 
     @Test
-    void aLoneOutriderServesTheMachinesThatItListsAsNodes() throws Exception {
-        assertThat(allowed(node(TestRoutes.HERE, PUBLIC, SHOP).decides(NOW))).isEmpty();
+    void aLoneOutriderNeedsNoAnswerAndServesTheMachinesThatItListsAsNodes() throws Exception {
+        RoutingDecision decision = node(TestRoutes.HERE, "", SHOP).decides(NOW);
+
+        assertThat(used(decision)).containsExactly(TestRoutes.OTHER);
+        assertThat(causes(decision)).isEmpty();
     }
 
     @Test
-    void aPeerOfTheLastReleaseKeepsItsSitesPublic() throws Exception {
-        assertThat(allowed(node(TestRoutes.HERE, PUBLIC, SHOP)
-                        .hears(LocalRoutingReport.NONE)
-                        .decides(NOW)))
-                .isEmpty();
-    }
+    void aPrivateCopyIsNoBackendOfAPublicNodeAndAPrivateNodeKnowsThat() throws Exception {
+        String both = SHOP.replace("['", "['node1:80', '");
+        assertThat(used(decided(PUBLIC, PRIVATE, both))).containsExactly(TestRoutes.HERE);
 
-    @ParameterizedTest
-    @ValueSource(strings = {"nas.local", "nas.lan", "a.b.internal", "nas.home.arpa"})
-    void aPrivateNameIsForPrivateClientsAtEveryOtherNode(String name) throws Exception {
-        assertThat(allowed(decided("", PUBLIC, SHOP.replace("shop.example.org", name))))
-                .isEqualTo(AddressRange.PRIVATE);
+        RoutingDecision atHome = decided(PRIVATE, PUBLIC, both);
+        List<Backend> all = only(atHome).backends();
+        assertThat(atHome.exposure().isLostToPublicNodes(only(atHome), List.of(all.getFirst())))
+                .isTrue();
+        assertThat(atHome.exposure().isLostToPublicNodes(only(atHome), all)).isFalse();
     }
 
     @Test
-    void aPrivateNameOfAPeerOfTheLastReleaseIsPrivateToo() throws Exception {
-        assertThat(allowed(node(TestRoutes.HERE, PUBLIC, SHOP.replace("shop.example.org", "nas.lan"))
-                        .hears(LocalRoutingReport.NONE)
-                        .decides(NOW)))
-                .isEqualTo(AddressRange.PRIVATE);
-    }
-
-    @Test
-    void beingPrivateIsNoAccessControlThatCouldReplaceALabels() throws Exception {
-        assertThat(only(decided(PUBLIC, "", SHOP)).site().isProtected()).isFalse();
-    }
-
-    @Test
-    void aPrivateNodeTakesAPrivateNameFromItsOwnersProxy() throws Exception {
-        assertThat(only(decided("", "", SHOP.replace("shop.example.org", "nas.lan")))
-                        .site()
-                        .access()
-                        .privateClients())
-                .isEqualTo(new PrivateClients(AddressRange.PRIVATE, false));
-    }
-
-    @Test
-    void aSiteWithAPublicCopyStaysPublicWithoutItsPrivateOne() throws Exception {
-        RoutingDecision decision = decided(PUBLIC, "", SHOP.replace("['", "['node1:80', '"));
-
-        assertThat(allowed(decision)).isEmpty();
-        assertThat(only(decision).backends()).extracting(Backend::node).containsExactly(TestRoutes.HERE);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"'10.8.0.0/24, 203.0.113.0/24', 10.8.0.0/24", "203.0.113.0/24, 0.0.0.0/32"})
-    void theSitesOwnAllowlistIsOnlyNarrowed(String written, String left) throws Exception {
-        assertThat(allowed(decided(PUBLIC, "", SHOP.replace("]}", "], allow: [" + written + "]}"))))
-                .containsExactly(left);
-    }
-
-    @Test
-    void aRestartedNodeRemembersThatASilentPeerIsPrivate() throws Exception {
-        RoutingDecision before = decided(DISCOVERY + PUBLIC, DISCOVERY, SHOP);
+    void aRestartedNodeRemembersWhatASilentPeerHasSaid() throws Exception {
+        RoutingDecision before = decided(DISCOVERY + PUBLIC, DISCOVERY + PUBLIC, SHOP);
         new RoutingStateStore(directory, _ -> {})
                 .save(before.discovered().orElseThrow().saved());
 
-        assertThat(allowed(node(TestRoutes.HERE, DISCOVERY + PUBLIC, SHOP)
+        assertThat(used(node(TestRoutes.HERE, DISCOVERY + PUBLIC, SHOP)
                         .restarted(new RoutingStateStore(directory, _ -> {}).last(), NOW)
                         .decides(NOW)))
-                .isEqualTo(AddressRange.PRIVATE);
+                .containsExactly(TestRoutes.OTHER);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "public: true, outrider.tcp, 0.0.0.0, false",
+        "public: true, outrider.tcp, ::, false",
+        "public: true, outrider.tcp, 203.0.113.1, false",
+        "public: true, outrider.tcp, 2001:db8::1, false",
+        "'', outrider.tcp, 0.0.0.0, false",
+        "public: true, outrider.tcp, 10.8.0.1, true",
+        "public: true, outrider.tcp.public, 0.0.0.0, true",
+        "public: false, outrider.tcp, 0.0.0.0, true"
+    })
+    void aPrivatePortThatDockerPublishesToStrangersIsNotServed(
+            String said, String label, String address, boolean served) throws Exception {
+        RoutingDecision decision = node(TestRoutes.HERE, DISCOVERY + said, "")
+                .lists("""
+                    [{"Names": ["/db"], "State": "running", "Labels": {"%s": "5432"}, "Ports": [
+                      {"IP": "10.8.0.1", "PrivatePort": 5432, "PublicPort": 15432},
+                      {"IP": "%s", "PrivatePort": 5432, "PublicPort": 25432}]}]
+                    """.formatted(label, address))
+                .decides(NOW);
+
+        assertThat(decision.report().containers()).hasSize(served ? 1 : 0);
+        assertThat(SimulatedDecisions.labelFaults(decision))
+                .hasSize(served ? 0 : 1)
+                .allSatisfy(fault -> assertThat(fault.toString()).contains("port 25432", "10.8.0.1:15432:5432"));
     }
 }

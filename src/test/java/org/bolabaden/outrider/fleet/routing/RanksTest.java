@@ -34,6 +34,7 @@ class RanksTest {
     private static final String NODES = "nodes: {node1: {address: 10.8.0.1}, node2: {address: 10.8.0.2}}\n";
     private static final String WATCHER = """
             templates: [{input: 'builtin:traefik-http', output: /etc/traefik/dynamic/outrider.yaml}]
+            public: false
             discovery: {docker: /run/docker.sock}
             """;
 

@@ -3,12 +3,15 @@ package org.bolabaden.outrider.fleet.routing;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredServicesMergeResult;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
+import org.bolabaden.outrider.fleet.ownership.FleetExposure;
 import org.bolabaden.outrider.fleet.ownership.StoppedContainerClaimRetention;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.fleet.routing.saved.RoutingStateStore;
@@ -46,7 +49,8 @@ public final class SimulatedDecisions {
 
     /** Returns the causes that the decision adds to the overview. */
     public static List<Cause> causes(RoutingDecision decision, Instant now) {
-        return decision.discovered().orElseThrow().causes(now);
+        return Stream.concat(decision.discovered().orElseThrow().causes(now).stream(), decision.privateSites(now))
+                .toList();
     }
 
     /** Returns what the node holds against the labels of its own containers. */
@@ -57,7 +61,12 @@ public final class SimulatedDecisions {
     /** Returns what a node has before its first decision. */
     public static RoutingDecision undecided(Configuration configured, PreviousRoutingState previous) {
         return new RoutingDecision(
-                configured, PlannedRouting.NONE, LocalRoutingReport.NONE, Optional.empty(), previous, List.of());
+                configured,
+                PlannedRouting.NONE,
+                LocalRoutingReport.NONE,
+                Optional.empty(),
+                previous,
+                new FleetExposure(configured.settings().node(), Map.of(), false));
     }
 
     /** Returns the events for what has changed between two decisions. */

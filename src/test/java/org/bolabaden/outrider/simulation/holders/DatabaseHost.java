@@ -74,7 +74,8 @@ final class DatabaseHost {
         Disk disk = new Disk(new Random(0));
         disk.put(
                 "/etc/watcher.yaml",
-                "node: " + own + "\napi: {listen: '" + address + ":9180'}\ndiscovery: {docker: /run/docker.sock}\n");
+                "node: " + own + "\npublic: false\napi: {listen: '" + address
+                        + ":9180'}\ndiscovery: {docker: /run/docker.sock}\n");
         disk.put(
                 "/etc/services.yaml",
                 fleet.hosts.stream()

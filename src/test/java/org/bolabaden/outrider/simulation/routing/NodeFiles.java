@@ -46,6 +46,7 @@ final class NodeFiles {
         Disk disk = new Disk(new Random(0));
         disk.put("/etc/watcher.yaml", """
                 node: %s
+                public: true
                 discovery: {docker: /run/docker.sock}
                 traefik: {https_entrypoint: websecure}
                 %s

@@ -3,7 +3,6 @@ package org.bolabaden.outrider.apply.render.model;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.List;
 import java.util.Map;
-import org.bolabaden.outrider.config.registry.PrivateClients;
 
 /**
  * Gives templates what depends on the site settings (hosts, paths, access control and so on) of all services together,
@@ -54,14 +53,6 @@ public record CombinedSiteRoutingRules(List<ServiceModel> http, List<ServiceMode
         return http.stream()
                 .flatMap(service -> service.site().haproxy().rules().stream())
                 .anyMatch(rule -> rule.startsWith(HaproxySiteRules.FORWARD_AUTH));
-    }
-
-    /** The headers that tell a proxy's requests; none if no site refuses those. */
-    public List<String> proxyHeaders() {
-        return http.stream()
-                        .anyMatch(service -> service.site().haproxy().rules().contains(HaproxySiteRules.UNPROXIED))
-                ? PrivateClients.PROXY_HEADERS
-                : List.of();
     }
 
     /** Whether a service is served over plain HTTP too. */

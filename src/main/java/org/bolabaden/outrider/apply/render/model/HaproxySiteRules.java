@@ -20,9 +20,6 @@ final class HaproxySiteRules {
     /** The rule for a site whose access control HAProxy cannot enforce. */
     static final String CLOSED = "http-request deny deny_status 503 if TRUE";
 
-    /** The rule for a private site at a public node, where a proxy's private address may hide a stranger. */
-    static final String UNPROXIED = "http-request deny if { var(txn.proxied) -m found }";
-
     // This many bytes of a body fit into HAProxy's buffer beside any headers.
     private static final long COUNTED_BYTES = 4_096;
 
@@ -87,12 +84,9 @@ final class HaproxySiteRules {
     }
 
     private void allow(String refusal) {
-        site.access().admitted().forEach(range -> rules.add("acl allowed src " + range));
-        if (!site.access().admitted().isEmpty()) {
+        site.access().allowed().forEach(range -> rules.add("acl allowed src " + range));
+        if (!site.access().allowed().isEmpty()) {
             rules.add(refusal + " if !allowed");
-        }
-        if (site.access().privateClients().facesInternet()) {
-            rules.add(UNPROXIED);
         }
     }
 

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.PrivateClients;
 import org.bolabaden.outrider.config.registry.routes.ClientIpRequirements;
 import org.bolabaden.outrider.config.registry.routes.HopHeaders;
 import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
@@ -34,7 +33,6 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
  * @param peers the addresses of the other nodes
  * @param marks the marks of the nodes' requests
  * @param inTurn the mark of the node whose copy has the turn, while this node's copy stands by for it
- * @param privateClients the clients to which this node limits the route
  */
 @RegisterForReflection
 public record HopCountRouterRules(
@@ -45,15 +43,10 @@ public record HopCountRouterRules(
         Optional<HopRouterSettings.Guard> guard,
         List<String> peers,
         HopSecrets marks,
-        Optional<HopSecret> inTurn,
-        PrivateClients privateClients) {
+        Optional<HopSecret> inTurn) {
     static final String ONCE = header(HopHeaders.HEADER, HopHeaders.FIRST);
     static final String TWICE = header(HopHeaders.HEADER, HopHeaders.LAST);
     private static final String HOPPED = "(" + ONCE + " || " + TWICE + ")";
-
-    // Traefik keeps X-Forwarded-For only from a proxy that it trusts, and the others from any.
-    static final String PROXIED = any(Stream.concat(PrivateClients.PROXY_HEADERS.stream(), Stream.of(HopHeaders.NODE))
-            .map(name -> "HeaderRegexp(`" + name + "`, `.`)"));
 
     public HopCountRouterRules {
         except = List.copyOf(except);
@@ -63,27 +56,13 @@ public record HopCountRouterRules(
 
     /** The rule for requests that come from clients, or whose hops were counted for another host. */
     public String first() {
-        return "(" + taken() + ") && !(" + HOPPED + " && " + counted() + ")" + unproxied();
+        return "(" + taken() + ") && !(" + HOPPED + " && " + counted() + ")";
     }
 
     /** The rule for requests that another node sent here because it believed that this node has the container. */
     public String second() {
         return "(" + taken() + ") && " + ONCE + " && " + counted() + (terms.matter() ? " && " + accepted(terms) : "")
-                + handedOver().map(sender -> " && !" + sender).orElse("") + unproxied();
-    }
-
-    /**
-     * The rule by which a public node refuses a private site's requests from a proxy, a tunnel or a hop by headers.
-     * Those come from a private address even if the client is a stranger. Empty if this node refuses none.
-     */
-    public String proxied() {
-        return privateClients.facesInternet()
-                ? "(" + taken() + ") && " + PROXIED + " && !(" + TWICE + " && " + counted() + ")"
-                : "";
-    }
-
-    private String unproxied() {
-        return privateClients.facesInternet() ? " && !" + PROXIED : "";
+                + handedOver().map(sender -> " && !" + sender).orElse("");
     }
 
     /**

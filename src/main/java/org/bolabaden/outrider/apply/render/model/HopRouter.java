@@ -4,7 +4,6 @@ import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.List;
 import org.bolabaden.outrider.config.registry.routes.HopHeaders;
 import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
-import org.bolabaden.outrider.config.registry.values.AddressRange;
 
 /**
  * How this node's Traefik passes on the requests of a discovered route, at one entry point. There are three routers for
@@ -86,8 +85,7 @@ public record HopRouter(
                 rules.guard(),
                 rules.peers(),
                 rules.marks(),
-                rules.inTurn(),
-                rules.privateClients());
+                rules.inTurn());
         return new HopRouter(
                 otherName,
                 other,
@@ -115,18 +113,15 @@ public record HopRouter(
         return rules.taken();
     }
 
-    /** The address ranges that this node admits before the hop: the owner's, or the private ones. Empty admits all. */
+    /** The address ranges that this node admits before the hop: the owner's. Empty admits all. */
     public List<String> allowed() {
-        return AddressRange.narrowed(allowedByOwner(), rules.privateClients().ranges());
-    }
 
-    private List<String> allowedByOwner() {
         return to.isEmpty() ? rules.terms().allowed() : List.of();
     }
 
     /** The header value that tells the next node how the client's address was handled; empty if none is sent. */
     public String list() {
-        return to.isEmpty() ? HopHeaders.list(allowedByOwner()) : HopHeaders.OF_CLIENT;
+        return to.isEmpty() ? HopHeaders.list(allowed()) : HopHeaders.OF_CLIENT;
     }
 
     /**

@@ -129,7 +129,6 @@ final class HopRouterFactory {
     private static boolean isOrdinary(ServicePlan plan, DiscoveredRoute route, HopRouterSettings router) {
         return route.rule().equals("Host(`" + route.host() + "`)")
                 && !router.requirements().matter()
-                && !plan.service().site().access().privateClients().limit()
                 && router.guard().isEmpty()
                 && router.except().isEmpty()
                 && !route.sticky()
@@ -211,8 +210,7 @@ final class HopRouterFactory {
                         router.guard(),
                         hopConfig.peers(),
                         hopConfig.secrets(),
-                        raised ? inTurn(plan, others) : Optional.empty(),
-                        plan.service().site().access().privateClients()),
+                        raised ? inTurn(plan, others) : Optional.empty()),
                 raised ? router.above().orElse(router.priority()) : router.priority(),
                 router.priority(),
                 entryPoint.entryPoint(),

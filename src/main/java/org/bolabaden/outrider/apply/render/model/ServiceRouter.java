@@ -20,8 +20,8 @@ import org.bolabaden.outrider.fleet.traefik.model.Rule;
 @RegisterForReflection
 public record ServiceRouter(
         String name, String rule, int priority, List<String> middlewares, boolean plain, boolean newRule) {
-    static final String STATIC =
-            "(Method(`GET`) || Method(`HEAD`)) && !HeaderRegexp(`Authorization`, `.`) && PathRegexp(`(?i)\\.(avif|bmp|css|eot|gif|ico|jpe?g|js|mjs|otf|png|svg|ttf|webp|woff2?)$`)";
+    static final String STATIC = "(Method(`GET`) || Method(`HEAD`)) && !HeaderRegexp(`Authorization`, `.`) &&"
+            + " PathRegexp(`(?i)\\.(avif|bmp|css|eot|gif|ico|jpe?g|js|mjs|otf|png|svg|ttf|webp|woff2?)$`)";
 
     /**
      * Makes the Traefik routers of a service that has site settings, such as paths or limits, or that shares a host
@@ -39,7 +39,6 @@ public record ServiceRouter(
         // RoutersSharingRateLimit makes that split in child routers, behind one shared limit.
         boolean limited = service.site().access().rate().isPresent();
         return byHost(service, chain(site, planned), planned, rules).stream()
-                .map(router -> service.site().access().privateClients().facesInternet() ? router.unproxied() : router)
                 .flatMap(router -> limited ? Stream.of(router) : router.byRequest(service, planned))
                 .flatMap(router -> two ? Stream.of(router, router.overHttp()) : Stream.of(router))
                 .toList();
@@ -129,12 +128,6 @@ public record ServiceRouter(
                         Stream.concat(middlewares.stream(), Stream.of(more)).toList(),
                         plain,
                         true));
-    }
-
-    /** Leaves out the requests of a proxy, whose private address says nothing about the client. */
-    private ServiceRouter unproxied() {
-        return new ServiceRouter(
-                name, "(" + rule + ") && !" + HopCountRouterRules.PROXIED, rank(), middlewares, plain, true);
     }
 
     private ServiceRouter overHttp() {

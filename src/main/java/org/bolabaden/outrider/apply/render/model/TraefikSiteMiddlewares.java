@@ -33,8 +33,8 @@ final class TraefikSiteMiddlewares {
         Site.Changes changes = service.site().changes();
         // The response headers come first, so that refusals and redirects get them too.
         builder.headers(":answers", "customResponseHeaders", changes.responseHeaders());
-        if (!access.admitted().isEmpty()) {
-            builder.add(":allowed", "ipAllowList", "sourceRange: " + list(access.admitted().stream()));
+        if (!access.allowed().isEmpty()) {
+            builder.add(":allowed", "ipAllowList", "sourceRange: " + list(access.allowed().stream()));
         }
         access.rate()
                 .ifPresent(rate -> builder.add(

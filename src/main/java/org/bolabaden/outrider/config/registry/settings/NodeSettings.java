@@ -36,7 +36,7 @@ import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
  * @param statusPage the public status page; empty if there is none
  * @param certificates where the fleet's certificates come from; empty if this node does not share certificates
  * @param heartbeat the outside monitor that this node calls; empty if there is none
- * @param declaredPublic whether the owner calls this node public; empty if its addresses decide
+ * @param declaredPublic whether the owner calls this node public; empty if he has not said it
  */
 public record NodeSettings(
         NodeName node,

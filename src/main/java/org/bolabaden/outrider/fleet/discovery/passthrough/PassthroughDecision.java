@@ -40,7 +40,12 @@ record PassthroughDecision(
         List<PassthroughOwner> copyPolicy = all.stream()
                 .filter(other -> owner.orElseThrow().mayBeReplacedBy(other.route()))
                 .toList();
-        return new PassthroughDecision(name, own, peers.privateNames().usable(own, copyPolicy), classifier, peers);
+        return new PassthroughDecision(name, own, copyPolicy, classifier, peers);
+    }
+
+    /** Returns true if this node may pass connections to that owner's copy, as far as it is public or private. */
+    boolean mayUse(PassthroughOwner other) {
+        return peers.whyWithheld(other, own.isPresent()).isEmpty();
     }
 
     /**
@@ -56,10 +61,11 @@ record PassthroughDecision(
             return own.isPresent() && !isKeptOut();
         }
         return !isStandingBy()
-                && own.filter(route ->
-                                !(route.state() == PassthroughRoute.State.DOWN || peers.isRefused(peers.self(), name))
-                                        || route.kind() == PassthroughRoute.Kind.CLIENT_CERTIFICATE
-                                        || others.stream().noneMatch(other -> other.is(PassthroughRoute.State.SERVING)))
+                && own.filter(route -> !(route.state() == PassthroughRoute.State.DOWN
+                                        || peers.isRefused(peers.self(), name))
+                                || route.kind() == PassthroughRoute.Kind.CLIENT_CERTIFICATE
+                                || others.stream()
+                                        .noneMatch(other -> other.is(PassthroughRoute.State.SERVING) && mayUse(other)))
                         .isPresent();
     }
 
@@ -187,16 +193,21 @@ record PassthroughDecision(
      * is asked for its permission (a lease).
      */
     List<PassthroughOwner> candidates() {
-        if (isServedHere() || whyNoPassthrough().isPresent()) {
-            return List.of();
-        }
+        return isServedHere() || whyNoPassthrough().isPresent()
+                ? List.of()
+                : wanted().stream().filter(this::mayUse).toList();
+    }
+
+    /** A withheld copy may have the turn, and then no other one serves. It is no stand-in. */
+    private List<PassthroughOwner> wanted() {
         if (turn().isPresent()) {
             return inTurn(turn().orElseThrow());
         }
         if (isStandingBy()) {
             return earlierInTurn();
         }
-        List<PassthroughOwner> serving = shared().filter(other -> other.is(PassthroughRoute.State.SERVING))
+        List<PassthroughOwner> serving = shared().filter(other -> other.is(PassthroughRoute.State.SERVING)
+                        && (mayUse(other) || copyPolicy().takesTurns()))
                 .toList();
         return serving.isEmpty() ? shared().toList() : serving;
     }
@@ -212,7 +223,17 @@ record PassthroughDecision(
                 .or(() -> turn().filter(turn -> inTurn(turn).isEmpty())
                         .map(turn -> turn.node()
                                 .map(node -> "the active copy on " + node + " is not serving this host name now")
-                                .orElse(turn.reason())));
+                                .orElse(turn.reason())))
+                .or(this::whyWithheld);
+    }
+
+    /** Returns why this node may use none of the copies that would get the connections. */
+    Optional<String> whyWithheld() {
+        List<PassthroughOwner> wanted = wanted();
+        return wanted.stream()
+                .findFirst()
+                .filter(_ -> copyPolicy().takesTurns() || wanted.stream().noneMatch(this::mayUse))
+                .flatMap(first -> peers.whyWithheld(first, own.isPresent()));
     }
 
     private Optional<String> refusal(PassthroughEntryPoint entryPoint) {

@@ -6,7 +6,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.ownership.FleetExposure;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
@@ -28,7 +30,8 @@ public record PassthroughPeers(
         UnavailablePassthroughCopies unavailable,
         List<String> former,
         OneAtATimeRelays relays,
-        PrivatePassthroughNames privateNames) {
+        FleetExposure exposure,
+        DiscoveryRules rules) {
 
     /** Describes a fleet that has removed no node, seen from a node without relays. */
     public PassthroughPeers(
@@ -47,7 +50,8 @@ public record PassthroughPeers(
                 unavailable,
                 List.of(),
                 OneAtATimeRelays.NONE,
-                PrivatePassthroughNames.unreported(self));
+                new FleetExposure(self, Map.of(), false),
+                DiscoveryRules.ALL);
     }
 
     /** Returns this fleet with those addresses of removed nodes. */
@@ -61,17 +65,33 @@ public record PassthroughPeers(
                 unavailable,
                 removed.stream().sorted().toList(),
                 relays,
-                privateNames);
+                exposure,
+                rules);
     }
 
     /** Returns this fleet as a node with those relays sees it. */
     public PassthroughPeers with(OneAtATimeRelays own) {
-        return new PassthroughPeers(self, nodes, byNode, refused, addresses, unavailable, former, own, privateNames);
+        return new PassthroughPeers(self, nodes, byNode, refused, addresses, unavailable, former, own, exposure, rules);
     }
 
     /** Returns this fleet with what its nodes keep private. */
-    public PassthroughPeers with(PrivatePassthroughNames names) {
-        return new PassthroughPeers(self, nodes, byNode, refused, addresses, unavailable, former, relays, names);
+    public PassthroughPeers with(FleetExposure said, DiscoveryRules listed) {
+        return new PassthroughPeers(self, nodes, byNode, refused, addresses, unavailable, former, relays, said, listed);
+    }
+
+    /**
+     * Returns why this node passes no connection to that owner, with the line that would change that.
+     *
+     * @param hasCopy whether this node has the name too
+     */
+    Optional<String> whyWithheld(PassthroughOwner owner, boolean hasCopy) {
+        String host = owner.route().name().host();
+        return exposure.withholds(owner.node(), host, hasCopy)
+                        || (owner.route().isAtFurtherPort()
+                                && exposure.takesStrangers(host, hasCopy)
+                                && exposure.isPrivateAtFurtherPort(owner.node(), host, rules))
+                ? Optional.of(exposure.why(owner.node(), host).why().line())
+                : Optional.empty();
     }
 
     /**

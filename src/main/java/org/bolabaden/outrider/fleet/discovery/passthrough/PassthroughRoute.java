@@ -156,4 +156,9 @@ public record PassthroughRoute(
                 copyPolicy,
                 paths);
     }
+
+    /** Returns true at an entry point that is neither the one for clients nor bound to a private address. */
+    public boolean isAtFurtherPort() {
+        return name.port() != PassthroughName.CLIENTS && !internal;
+    }
 }

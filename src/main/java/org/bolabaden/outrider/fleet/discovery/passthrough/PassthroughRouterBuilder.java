@@ -88,8 +88,7 @@ record PassthroughRouterBuilder(
                 route.rule(),
                 priority,
                 entryPoint.name(),
-                target().flatMap(PassthroughOwner::testedPort).map(PassthroughPortProber.Port::address),
-                target().map(decision.peers().privateNames()::allowedTo).orElse(List.of()));
+                target().flatMap(PassthroughOwner::testedPort).map(PassthroughPortProber.Port::address));
     }
 
     /**
@@ -208,7 +207,7 @@ record PassthroughRouterBuilder(
         List<PassthroughCopies.Copy> all = Stream.concat(
                         own.map(route -> ownCopy(route, chosen.isEmpty() && !decision.isKeptOut())).stream(),
                         decision.others().stream()
-                                .filter(other -> other.route().isShared())
+                                .filter(other -> other.route().isShared() && decision.mayUse(other))
                                 .map(other -> copy(other, chosen)))
                 .toList();
         Optional<String> outOfTurn = chosen.isPresent()
@@ -245,7 +244,11 @@ record PassthroughRouterBuilder(
                 drained,
                 chosen,
                 chosen && route.kind() == PassthroughRoute.Kind.TCP,
-                down ? CONTAINER_DOWN : "Traefik has loaded its router " + route.router());
+                down
+                        ? CONTAINER_DOWN
+                        : decision.whyWithheld()
+                                .filter(_ -> !chosen)
+                                .orElse("Traefik has loaded its router " + route.router()));
     }
 
     private PassthroughCopies.Copy copy(PassthroughOwner owner, Optional<NodeName> chosen) {

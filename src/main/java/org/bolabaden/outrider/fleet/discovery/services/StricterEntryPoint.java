@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.WithheldSite;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.routes.EntryPointDetour;
 import org.bolabaden.outrider.config.registry.routes.EntryPointDetour.Requests;
@@ -40,23 +41,23 @@ public record StricterEntryPoint(Map<NodeName, NodeRoutes> routesByNode, AbsentN
         }
     }
 
-    public DiscoveredServicesMergeResult addTo(DiscoveredServicesMergeResult shared) {
-        Registry registry = shared.registry();
+    public Registry addTo(Registry registry) {
         return detour(registry)
                 .map(detour -> registry.with(
                                 registry.services(),
                                 Integer.toHexString(detour.toString().hashCode()))
                         .with(registry.hopConfig().with(detour)))
-                .map(changed -> new DiscoveredServicesMergeResult(
-                        shared.routes(), shared.unserved(), shared.refused(), changed))
-                .orElse(shared);
+                .orElse(registry);
     }
 
     /** Returns where this node's clients must enter; empty if they may enter here. */
     public Optional<EntryPointDetour> detour(Registry registry) {
         NodeName self = exposure.self();
         return of(self).flatMap(own -> routesByNode.keySet().stream()
-                        .filter(node -> exposure.isPublic(self) ? exposure.isPublic(node) : exposure.isPrivate(node))
+                        .filter(node -> exposure.of(node).saysPublic()
+                                        == exposure.of(self).saysPublic()
+                                && exposure.of(node).declared()
+                                        == exposure.of(self).declared())
                         .flatMap(node -> of(node).stream())
                         .filter(other -> other.hasMoreThan(own))
                         .min(Comparator.comparing((Guarded other) -> nodes.isDead(other.node))
@@ -67,6 +68,9 @@ public record StricterEntryPoint(Map<NodeName, NodeRoutes> routesByNode, AbsentN
                         other.middlewares,
                         registry.services().values().stream()
                                 .filter(service -> service.section() == RegistrySection.HTTP && !service.isFollowed())
+                                .filter(service -> !service.isPrivateElsewhere()
+                                        && service.withheld(WithheldSite.Effect.DOWN)
+                                                .isEmpty())
                                 .flatMap(service -> service.route()
                                         .map(StricterEntryPoint::requests)
                                         .orElseGet(

@@ -14,6 +14,7 @@ import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughName;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughStatus;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.ownership.FleetExposure;
 import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
 import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
@@ -26,16 +27,19 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 public final class ContainerRequestedHosts {
 
     private final HopChoices hops;
+    private final FleetExposure exposure;
     private final ServicesFromOutriderLabels labelled;
     private final Map<String, List<RejectedHostNameClaim>> refusedByHost;
     private final Map<PassthroughName, PassthroughStatus> passthrough;
 
     public ContainerRequestedHosts(
             HopChoices hops,
+            FleetExposure exposure,
             HostNameOwners owners,
             ServicesFromOutriderLabels labelled,
             List<PassthroughStatus> passthrough) {
         this.hops = hops;
+        this.exposure = exposure;
         this.labelled = labelled;
         this.refusedByHost = owners.ownership().refused().stream()
                 .collect(Collectors.groupingBy(refusal -> refusal.claim().host().text()));
@@ -139,8 +143,10 @@ public final class ContainerRequestedHosts {
                     .map(PassthroughStatus::reason)
                     .filter(reason -> !reason.isEmpty());
         }
-        return claim.hasHost()
-                ? refusal(claim.node(), claim.host().text(), claim.requests().rule())
-                : labelled.whyNotAtItsPort(claim);
+        String host = claim.host().text();
+        if (claim.hasHost() && exposure.withholds(claim.node(), host, false)) {
+            return Optional.of(exposure.why(claim.node(), host).why().line());
+        }
+        return claim.hasHost() ? refusal(claim.node(), host, claim.requests().rule()) : labelled.whyNotAtItsPort(claim);
     }
 }

@@ -26,8 +26,8 @@ public record LocalRoutingReport(
     public static final LocalRoutingReport NONE = new LocalRoutingReport(Optional.empty(), List.of());
 
     /** Returns the report of a node without discovery. */
-    public static LocalRoutingReport of(Optional<NodeExposure> exposure) {
-        return new LocalRoutingReport(NONE.routes, NONE.containers, NONE.gone, NONE.holders, exposure);
+    public static LocalRoutingReport of(NodeExposure exposure) {
+        return new LocalRoutingReport(NONE.routes, NONE.containers, NONE.gone, NONE.holders, Optional.of(exposure));
     }
 
     /** Creates the report of a node that knows of no gone name. */

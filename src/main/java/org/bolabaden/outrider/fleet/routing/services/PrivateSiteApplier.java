@@ -1,116 +1,108 @@
 package org.bolabaden.outrider.fleet.routing.services;
 
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.PrivateClients;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.values.HostPattern;
+import org.bolabaden.outrider.config.registry.ServiceTurn;
+import org.bolabaden.outrider.config.registry.WithheldSite;
+import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
-import org.bolabaden.outrider.fleet.discovery.services.DiscoveredServicesMergeResult;
 import org.bolabaden.outrider.fleet.ownership.FleetExposure;
-import org.bolabaden.outrider.support.names.PrivateNames;
+import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
+import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 
-/**
- * Keeps clients on the internet from the copies that {@link FleetExposure} withholds. Pure.
- *
- * <p>A pool cannot choose its servers by the client. So a site that also has a public copy loses its withheld ones at
- * this node, and stays public. Any other site with such a copy is limited to {@link PrivateClients}.
- */
-public record PrivateSiteApplier(FleetExposure exposure, HopChoices hops) {
-    public DiscoveredServicesMergeResult addTo(DiscoveredServicesMergeResult shared) {
-        return new DiscoveredServicesMergeResult(
-                shared.routes(), shared.unserved(), shared.refused(), addTo(shared.registry()));
-    }
+/** Takes the copies that {@link FleetExposure} withholds out of this node's sites. Pure. */
+public record PrivateSiteApplier(FleetExposure exposure, HopChoices hops, List<RejectedHostNameClaim> refused) {
 
     public Registry addTo(Registry registry) {
-        Map<ServiceName, Service> changed = new TreeMap<>();
-        registry.services().values().stream()
-                .filter(service -> service.section() == RegistrySection.HTTP && !service.isFollowed())
-                .forEach(service -> restricted(service).ifPresent(next -> changed.put(next.name(), next)));
-        if (changed.isEmpty()) {
-            return registry;
-        }
         Map<ServiceName, Service> all = new LinkedHashMap<>(registry.services());
-        all.putAll(changed);
-        int fingerprint = changed.values().stream()
-                .map(service -> service.name() + " " + service.site().access().privateClients() + service.backends())
-                .toList()
-                .hashCode();
-        return registry.with(all, Integer.toHexString(fingerprint));
+        List<String> changes = new ArrayList<>();
+        for (Service service : registry.services().values()) {
+            restricted(service).ifPresent(next -> {
+                all.put(next.name(), next);
+                changes.add(next.name() + " " + next.site().access().withheld() + next.turn() + next.backends());
+            });
+        }
+        return changes.isEmpty() ? registry : registry.with(all, Integer.toHexString(changes.hashCode()));
     }
 
     private Optional<Service> restricted(Service service) {
-        Set<NodeName> nodes = nodes(service);
-        Set<NodeName> withheld =
-                nodes.stream().filter(node -> isWithheld(service, node)).collect(Collectors.toSet());
+
+        // An owner that is reached through another owner has no backend of its own.
+        List<NodeName> owners = Stream.concat(
+                        service.backends().stream().map(exposure::nodeOf),
+                        routers(service).flatMap(router -> router.edges().keySet().stream()))
+                .toList();
+        List<NodeName> withheld =
+                owners.stream().filter(node -> isWithheld(service, node)).toList();
         if (withheld.isEmpty()) {
             return Optional.empty();
         }
         // A private node that relays a request may answer it from a withheld copy.
         Predicate<NodeName> open = node -> !withheld.contains(node)
                 && (service.route().isEmpty()
-                        || hops.detour(node).filter(exposure::isPrivate).isEmpty());
-        boolean staysPublic = !hasPrivateNames(service) && nodes.stream().anyMatch(open) && mayLeaveOut(service, open);
-        return Optional.of(staysPublic ? only(service, open) : forPrivateClients(service));
+                        || hops.detour(node)
+                                .filter(relay -> !exposure.of(relay).saysPublic())
+                                .isEmpty());
+        List<Backend> backends = service.backends().stream()
+                .filter(backend -> open.test(exposure.nodeOf(backend)))
+                .toList();
+
+        // Until the fleet has chosen a copy, the nodes that use the first one give it the turn.
+        Optional<ServiceTurn> turn = service.turn()
+                .or(() -> Optional.of(owners.getFirst())
+                        .filter(first -> service.copyPolicy().takesTurns() && !open.test(first))
+                        .map(ServiceTurn::of));
+        WithheldSite why = why(service, owners, withheld);
+        if (backends.isEmpty()) {
+            turn = Optional.of(ServiceTurn.none(why.why().title()));
+        } else if (turn.flatMap(ServiceTurn::node).filter(withheld::contains).isEmpty()) {
+            why = why.with(WithheldSite.Effect.OTHER_COPIES);
+        }
+        return Optional.of(service.with(
+                        backends,
+                        service.route().map(route -> route.only(open)),
+                        service.site().with(why))
+                .with(service.copyPolicy(), turn, backends));
     }
 
-    /** An owner that is reached through another owner has no backend of its own. */
-    private Set<NodeName> nodes(Service service) {
-        return Stream.concat(
-                        service.backends().stream().map(this::nodeOf),
-                        service.route().stream()
-                                .flatMap(route -> route.routers().stream())
-                                .flatMap(router -> router.edges().keySet().stream()))
-                .collect(Collectors.toSet());
-    }
-
-    private NodeName nodeOf(Backend backend) {
-        return backend.local() ? exposure.self() : backend.node();
+    /** A site is expected here if any copy is published, even one that is refused or out of reach. */
+    private WithheldSite why(Service service, List<NodeName> owners, List<NodeName> withheld) {
+        String host = service.siteHosts().findFirst().orElseThrow();
+        WithheldSite first = withheld.stream()
+                .map(node -> exposure.why(node, host))
+                .max(Comparator.comparing(WithheldSite::effect))
+                .orElseThrow();
+        boolean published = Stream.concat(
+                        owners.stream(),
+                        refused.stream()
+                                .map(RejectedHostNameClaim::claim)
+                                .filter(claim ->
+                                        claim.runs() && claim.host().text().equals(host))
+                                .map(RouteClaim::node))
+                .anyMatch(node -> !exposure.isPrivate(node, service));
+        return published ? first.with(WithheldSite.Effect.DOWN) : first;
     }
 
     private boolean isWithheld(Service service, NodeName node) {
-        return (hasPrivateNames(service) || !service.hasPublicPort())
-                && hosts(service).allMatch(host -> exposure.withholds(node, host));
+        boolean hasCopy = routers(service)
+                .anyMatch(router -> service.hasLocal() || router.above().isPresent());
+        return !node.equals(exposure.self())
+                && exposure.isPrivate(node, service)
+                && service.siteHosts().allMatch(host -> exposure.takesStrangers(host, hasCopy));
     }
 
-    private static boolean hasPrivateNames(Service service) {
-        return hosts(service).allMatch(PrivateNames::isPrivateName);
-    }
-
-    private static Stream<String> hosts(Service service) {
-        return service.route()
-                .map(route -> Stream.of(route.host().text()))
-                .orElseGet(() -> service.hosts().stream().map(HostPattern::text));
-    }
-
-    /** Without the copy that has the turn, or may have it, another one would serve beside it. */
-    private static boolean mayLeaveOut(Service service, Predicate<NodeName> open) {
-        return service.turn()
-                .map(turn -> turn.node().filter(open.negate()).isEmpty())
-                .orElse(!service.copyPolicy().takesTurns());
-    }
-
-    private Service only(Service service, Predicate<NodeName> open) {
-        List<Backend> backends = service.backends().stream()
-                .filter(backend -> open.test(nodeOf(backend)))
-                .toList();
-        return service.with(backends, service.route().map(route -> route.only(open)), service.site());
-    }
-
-    private Service forPrivateClients(Service service) {
-        PrivateClients clients = new PrivateClients(exposure.privateClients(), exposure.isPublic(exposure.self()));
-        return service.with(service.backends(), service.route(), service.site().onlyFor(clients));
+    private static Stream<HopRouterSettings> routers(Service service) {
+        return service.route().stream().flatMap(route -> route.routers().stream());
     }
 }

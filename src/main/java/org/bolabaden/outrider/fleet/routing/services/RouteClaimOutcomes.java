@@ -20,6 +20,7 @@ import org.bolabaden.outrider.fleet.gone.RouteClaimOutcome;
 import org.bolabaden.outrider.fleet.holders.ApplicationCopyId;
 import org.bolabaden.outrider.fleet.holders.ApplicationId;
 import org.bolabaden.outrider.fleet.holders.HolderOutcome;
+import org.bolabaden.outrider.fleet.ownership.FleetExposure;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
 import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
 import org.bolabaden.outrider.fleet.ownership.RouteClaim;
@@ -85,7 +86,11 @@ public final class RouteClaimOutcomes {
      * @param registry the registry of services.yaml
      */
     public GoneServicesResult.Input input(
-            FleetRouteClaims claims, Registry registry, Drains drains, Set<NodeName> unanswered) {
+            FleetRouteClaims claims,
+            Registry registry,
+            Drains drains,
+            Set<NodeName> unanswered,
+            FleetExposure exposure) {
         HostNameOwnershipRules rules =
                 new HostNameOwnershipRules(registry, discovered.input().nodes());
         Set<ServiceName> taken =
@@ -100,6 +105,7 @@ public final class RouteClaimOutcomes {
                 discovered.input().nodes().dead(),
                 unanswered,
                 (node, host) -> rules.whyNot(host, node).isPresent(),
+                (node, host) -> exposure.withholds(node, host, true),
                 taken,
                 drains.all().stream().map(Drain::target).collect(Collectors.toSet()));
     }

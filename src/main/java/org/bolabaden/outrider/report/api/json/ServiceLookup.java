@@ -3,6 +3,9 @@ package org.bolabaden.outrider.report.api.json;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.NotFoundException;
 import java.util.Optional;
+import org.bolabaden.outrider.config.registry.HostPathRoute;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.WithheldSite;
 import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
 import org.bolabaden.outrider.health.drain.DrainTargetParser;
 import org.bolabaden.outrider.plan.LatestPlan;
@@ -35,9 +38,17 @@ public final class ServiceLookup {
                 .filter(plan -> plan.service().isCalled(requested))
                 .findFirst()
                 .or(() -> serviceDetails.taker(requested).map(plans::get))
-                .orElseThrow(
-                        () -> new NotFoundException(DrainTargetParser.noService(requested, configuration.services())
-                                + serviceDetails.refusals(requested)));
+                .orElseThrow(() -> new NotFoundException(whyWithheld(requested)
+                        .orElseGet(() -> DrainTargetParser.noService(requested, configuration.services())
+                                + serviceDetails.refusals(requested))));
+    }
+
+    private Optional<String> whyWithheld(String requested) {
+        Registry running = configuration.services();
+        return HostPathRoute.find(running.services().values(), requested)
+                .or(() -> serviceDetails.taker(requested).flatMap(running::service))
+                .flatMap(service -> service.withheld(WithheldSite.Effect.PRIVATE))
+                .map(site -> requested + " is not served here: " + site.why().line());
     }
 
     /** Returns the passthrough name that the caller means, unless a service has that name. */

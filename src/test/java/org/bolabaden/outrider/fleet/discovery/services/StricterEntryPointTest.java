@@ -38,11 +38,11 @@ class StricterEntryPointTest {
                 installed, List.of(new EntryPointSummary.Port("443", "websecure", types, types, "", "")));
         NodeRoutes told = TestRoutes.telling(TestRoutes.at("10.8.0.1"), true, TraefikCapabilities.OfEntryPoint.UNKNOWN);
         routes.put(node, TestRoutes.with(told, List.of(), told.capabilities().map(all -> all.with(summary))));
-        exposures.put(node, new NodeExposure(true, false, List.of()));
+        exposures.put(node, new NodeExposure(true, true, List.of()));
     }
 
     private Optional<NodeName> entrance() {
-        return new StricterEntryPoint(routes, nodes, new FleetExposure(ALDER, exposures, List.of(), false))
+        return new StricterEntryPoint(routes, nodes, new FleetExposure(ALDER, exposures, false))
                 .detour(Claims.registry())
                 .map(EntryPointDetour::via);
     }
@@ -78,7 +78,7 @@ class StricterEntryPointTest {
     void aLoginAtHomeDoesNotCloseAPublicNode() {
         has(ALDER, "");
         has(BIRCH, "basicauth");
-        exposures.put(BIRCH, new NodeExposure(false, false, List.of()));
+        exposures.put(BIRCH, new NodeExposure(false, true, List.of()));
 
         assertThat(entrance()).isEmpty();
     }

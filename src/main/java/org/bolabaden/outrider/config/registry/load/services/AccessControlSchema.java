@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.config.registry.NodeLookup;
-import org.bolabaden.outrider.config.registry.PrivateClients;
 import org.bolabaden.outrider.config.registry.Site;
 import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
 import org.bolabaden.outrider.config.registry.load.common.HeadersSchema;
@@ -95,7 +94,7 @@ public final class AccessControlSchema {
                 keys.get(FORWARD_AUTH).map(auth -> new Site.ForwardAuth(reached(auth.url(), lookup), auth.headers())),
                 keys.get(RATE_LIMIT),
                 keys.get(MAX_BODY),
-                PrivateClients.UNLIMITED);
+                Optional.empty());
     }
 
     private static URI reached(URI url, NodeLookup lookup) {

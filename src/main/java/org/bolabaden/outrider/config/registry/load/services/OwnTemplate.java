@@ -56,10 +56,9 @@ public record OwnTemplate(Template template, String text) {
         return SITES.matcher(text).find();
     }
 
-    /** Returns true if a proxy would serve the site without the access control that services.yaml gives it, or a private site to strangers. */
+    /** Returns true if a proxy would serve the site without the access control that services.yaml gives it. */
     public boolean wouldOpen(Service service) {
-        boolean restricted = service.site().isProtected()
-                || service.site().access().privateClients().facesInternet();
+        boolean restricted = service.site().isProtected();
         return service.isListedSite()
                 && switch (ProxyKind.of(template)) {
                     case HAPROXY -> service.needsTraefik() || (restricted && !text.contains("haproxy.rules"));

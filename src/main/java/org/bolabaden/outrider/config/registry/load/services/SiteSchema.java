@@ -162,10 +162,8 @@ public final class SiteSchema {
                     + " clients and the nodes. A read pool stays"
                     + " private.");
 
-    private static final Key<Boolean> PUBLIC_SITE = ScalarSchemas.flag(
-            "public",
-            false,
-            "Public nodes give the backends on private nodes to all clients, and not only to private ones.");
+    private static final Key<Boolean> PUBLIC_SITE =
+            ScalarSchemas.flag("public", false, "Public nodes use the backends on private nodes too.");
 
     public static final List<Key<?>> OF_HTTP = List.of(
             HOSTS,

@@ -35,8 +35,9 @@ public final class NodeSettingsSchema {
     private static final Key<Boolean> PUBLIC = Key.optional(
             "public",
             ScalarSchemas.truth("whether the node is public"),
-            "Whether this node's sites are meant for the internet. Public nodes give a private node's sites only to"
-                    + " private clients. Default: true with a public IPv4 address, or one in `dns.address`.");
+            "Whether the internet reaches this node, directly or by a forwarded port, a tunnel or a load balancer. A"
+                    + " node with peers must say it. Until then its sites are private, and it serves no other node's"
+                    + " private site.");
     private static final Key<Path> SOURCE =
             FilePathSchemas.key("source", "The path of services.yaml.").byDefault(Path.of("services.yaml"));
     private static final Key<List<Template>> TEMPLATES = Key.optional(

@@ -25,7 +25,7 @@ final class PrivatePortRule {
     private static Stream<String> privatePorts(Registry registry) {
         return registry.services().values().stream()
                 .filter(service -> service.port().isPresent() && !service.hasPublicPort())
-                .filter(service -> !service.isFollowed())
+                .filter(service -> !service.isFollowed() && !service.backends().isEmpty())
                 .map(service -> service.name() + " (" + service.port().getAsInt() + ")");
     }
 

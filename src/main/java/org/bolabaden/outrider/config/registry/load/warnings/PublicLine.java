@@ -1,0 +1,31 @@
+package org.bolabaden.outrider.config.registry.load.warnings;
+
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.PeerList;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.support.cause.ClosedByDefault;
+
+/** Names the line with which a node of a fleet says whether the internet reaches it. Pure. */
+public final class PublicLine {
+    private PublicLine() {}
+
+    /** Returns the note for this node, as far as its files show that it needs the line. */
+    public static Optional<ClosedByDefault> missingIn(NodeSettings settings, Registry registry) {
+        return settings.declaredPublic().isEmpty()
+                        && settings.isOfAFleet()
+                        && !PeerList.of(settings, registry).isEmpty()
+                ? Optional.of(missingAt(registry.nameOf(settings.node())))
+                : Optional.empty();
+    }
+
+    public static ClosedByDefault missingAt(NodeName node) {
+        return new ClosedByDefault(
+                "public on " + node,
+                node + " has not said whether it is public",
+                "until it does, its sites are private, and it serves no other node's private site",
+                "If the internet reaches it, also by a forwarded port, a tunnel or a load balancer, write 'public:"
+                        + " true' into its watcher.yaml, and otherwise 'public: false'.");
+    }
+}

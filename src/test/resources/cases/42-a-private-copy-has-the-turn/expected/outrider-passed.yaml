@@ -1,0 +1,30 @@
+# Written by Outrider: these connections are passed through to the nodes that have their names.
+http:
+  routers:
+    ":passed:mqtt.example.org:443":
+      entryPoints: ["websecure"]
+      middlewares: [":passed:misdirected"]
+      priority: 2
+      rule: "Host(`misdirected.outrider.invalid`) || HostRegexp(`^mqtt[.]example[.]org[.]?$`)"
+      service: "noop@internal"
+      tls: {}
+  middlewares:
+    ":passed:misdirected":
+      ipAllowList: {rejectStatusCode: 421, sourceRange: ["192.0.2.77"]}
+tcp:
+  routers:
+    ":passed:mqtt.example.org:443":
+      entryPoints: ["websecure"]
+      priority: 28
+      rule: "HostSNI(`mqtt.example.org`)"
+      service: ":passed:closed:0"
+      tls: {passthrough: true}
+    ":passed:proof:443":
+      entryPoints: ["websecure"]
+      priority: 1000000
+      rule: "HostSNI(`port-443.outrider.invalid`) || (HostSNI(`source.outrider.invalid`) && ClientIP(`192.0.2.77`))"
+      service: ":passed:closed:0"
+      tls: {passthrough: true}
+  services:
+    ":passed:closed:0":
+      loadBalancer: {servers: []}

@@ -1,0 +1,1 @@
+{node1: true, node3: true}

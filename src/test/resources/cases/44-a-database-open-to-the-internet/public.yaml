@@ -1,0 +1,1 @@
+{node1: true, node2: false, node3: false}

@@ -1,0 +1,1 @@
+{node1: false, node2: false, node3: true}
