@@ -52,6 +52,7 @@ class OutboundIT {
                         node: n1
                         state_dir: state
                         api: {listen: "127.0.0.1:%1$d", token_file: token}
+                        public: false
                         peers: {interval: 500ms, token_file: token, list: [{node: n2, url: "http://127.0.0.1:%2$d"}]}
                         otlp: {endpoint: "http://127.0.0.1:%2$d", interval: 1s, headers_file: headers}
                         health_checks: {interval: 500ms}

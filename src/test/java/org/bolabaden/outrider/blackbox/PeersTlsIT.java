@@ -53,6 +53,7 @@ class PeersTlsIT {
                         api:
                           listen: "127.0.0.1:%d"
                           tls: {certificate_file: own.pem, key_file: own.key, client_ca_file: %s}
+                        public: false
                         peers:
                           interval: 500ms
                           ca_file: %s

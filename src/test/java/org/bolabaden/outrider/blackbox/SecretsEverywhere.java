@@ -103,6 +103,7 @@ final class SecretsEverywhere implements AutoCloseable {
                 node: %1$s
                 state_dir: state
                 api: {listen: "127.0.0.1:%2$d", token_file: api-token}
+                public: false
                 peers:
                   interval: 500ms
                   token_file: peer-token

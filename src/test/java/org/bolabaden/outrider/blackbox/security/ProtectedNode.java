@@ -83,6 +83,7 @@ final class ProtectedNode implements AutoCloseable {
                 api: {listen: "0.0.0.0:%d", hosts: [outrider.example.org]%s}
                 state_dir: state
                 health_checks: {interval: 500ms}
+                public: false
                 peers: {interval: 500ms, list: [{node: %s, url: "http://%s:%d"}]%s}
                 """.formatted(
                         self,
