@@ -55,7 +55,10 @@ class ListedLoginIT {
         eventually(() -> assertThat(other.outrider("status").out()).contains("logs.example.org", "node2"));
         assertThat(get(other, "logs.example.org"))
                 .as("before its node has answered")
-                .endsWith("418");
+                .endsWith("503");
+        assertThat(get(other, "both.example.org"))
+                .as("beside a backend that is dead")
+                .doesNotContain("node2");
 
         owner.sidecar().launch();
 
@@ -91,6 +94,7 @@ class ListedLoginIT {
                         nodes: {%s}
                         http:
                           logs.example.org: {backends: ["node2:9999"]}
+                          both.example.org: {backends: ["node1:9998", "node2:9999"]}
                           shop.example.org: {backends: ["node2:8000"]}
                         """.formatted(nodes.each("%1$s: {address: %2$s}", ", ")));
         node.start(

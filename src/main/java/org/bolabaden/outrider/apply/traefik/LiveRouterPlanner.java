@@ -145,10 +145,8 @@ public final class LiveRouterPlanner implements RouterPlanner {
         ApiHealth health = new ApiHealth(event -> {});
         TraefikSnapshot snapshot = TraefikSnapshot.readOnce(settings, health);
         Configuration configured = new Configuration(settings, registry, Instant.EPOCH);
-        SitesProtectedByPeers peers = new SitesProtectedByPeers(
-                PeerReportsFile.in(settings.stateDir())
-                        .protectedSites(PeerList.of(settings, registry).keySet()),
-                Set.of());
+        SitesProtectedByPeers peers = new SitesProtectedByPeers(PeerReportsFile.in(settings.stateDir())
+                .protectedSites(PeerList.of(settings, registry).keySet()));
         LiveRouterPlanner routerPlanner =
                 new LiveRouterPlanner(() -> configured, () -> peers, health, () -> {}, event -> {}, false);
         routerPlanner.take(snapshot, false);

@@ -17,7 +17,6 @@ import org.bolabaden.outrider.features.outputs.OutputFaults;
 import org.bolabaden.outrider.fleet.containerhealth.RedundantCheckFilter;
 import org.bolabaden.outrider.fleet.discovery.DiscoveryMetrics;
 import org.bolabaden.outrider.fleet.discovery.DiscoveryStatus;
-import org.bolabaden.outrider.fleet.discovery.hops.HopToPeerEntryPoint;
 import org.bolabaden.outrider.fleet.docker.faults.AuthWarnings;
 import org.bolabaden.outrider.fleet.peers.PeerLiveness;
 import org.bolabaden.outrider.fleet.peers.PeerReportTracker;
@@ -128,10 +127,7 @@ public record RoutingFeature(
         }
         found.failure(
                 CauseKind.HOP,
-                discovery.hops().stream()
-                        .filter(HopToPeerEntryPoint::broken)
-                        .map(HopToPeerEntryPoint::reason)
-                        .findFirst(),
+                discoveryLoop.view().hopFault(),
                 "this node does not serve all sites of the other nodes",
                 "'outrider discovered' shows how requests are forwarded to each node, and the host names that"
                         + " are not served here.");

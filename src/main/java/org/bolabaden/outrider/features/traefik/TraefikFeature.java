@@ -5,7 +5,6 @@ import jakarta.inject.Provider;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.apply.proxyfiles.ProxyFileWriter;
 import org.bolabaden.outrider.apply.render.OutputUpdateLoop;
@@ -55,9 +54,7 @@ public record TraefikFeature(
         return LiveRouterPlanner.following(
                 discovery.poller().health(),
                 discovery::running,
-                () -> new SitesProtectedByPeers(
-                        known.get().protectedSites(),
-                        discovery.running().settings().isOfAFleet() ? peers.neverHeard(known.get()) : Set.of()),
+                () -> new SitesProtectedByPeers(known.get().protectedSites()),
                 () -> outputs.get().renderSoon(),
                 context.events());
     }

@@ -5,8 +5,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
@@ -144,6 +146,27 @@ public record ConfigWithDiscoveredServices(
 
     List<HopToPeerEntryPoint> hops() {
         return choices.entryPoints().map(choices::to).toList();
+    }
+
+    /**
+     * Returns why the hop keeps this node's clients from a running copy on another node; empty if it keeps them from none.
+     *
+     * @param expected tells whether this node should serve a node's copy of a host
+     */
+    public Optional<String> hopFault(BiPredicate<NodeName, String> expected) {
+        Stream<String> ofNodes = hops().stream()
+                .filter(hop -> hop.kind() == HopToPeerEntryPoint.Kind.NONE)
+                .filter(hop -> Objects.requireNonNull(choices.routesByNode().get(hop.node())).routes().stream()
+                        .filter(route -> route.gone().isEmpty()
+                                && route.variant(hop.scheme()).isPresent())
+                        .anyMatch(
+                                route -> expected.test(hop.node(), route.host().text())))
+                .map(HopToPeerEntryPoint::reason);
+        Stream<String> ofRoutes = shared.unserved().stream()
+                .filter(route -> route.byHop()
+                        && expected.test(route.node(), route.requests().host().text()))
+                .map(route -> route.requests().host() + ": " + route.reason());
+        return Stream.concat(ofNodes, ofRoutes).findFirst();
     }
 
     /** Returns the backends of known routes whose owners have changed. Their next regular check may be far off. */

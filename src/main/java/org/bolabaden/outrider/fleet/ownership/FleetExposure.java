@@ -2,6 +2,7 @@ package org.bolabaden.outrider.fleet.ownership;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.RegistrySection;
@@ -17,8 +18,10 @@ import org.bolabaden.outrider.support.names.PrivateNames;
  * reach serves no other node's private site, and a private node serves all sites. Pure.
  *
  * @param byNode what each node has said; a machine that is missing is no node, and its backends count as published
+ * @param unheard the peers that have never answered
  */
-public record FleetExposure(NodeName self, Map<NodeName, NodeExposure> byNode, boolean hasPeers) {
+public record FleetExposure(
+        NodeName self, Map<NodeName, NodeExposure> byNode, Set<NodeName> unheard, boolean hasPeers) {
 
     public NodeExposure of(NodeName node) {
         return byNode.getOrDefault(node, NodeExposure.UNSAID);
@@ -70,6 +73,31 @@ public record FleetExposure(NodeName self, Map<NodeName, NodeExposure> byNode, b
         return !owner.equals(self) && takesStrangers(host, hasCopy) && isPrivate(owner, host);
     }
 
+    /**
+     * Returns true if a router on that node may have access control which its listed backend's port would bypass. The
+     * node's first report tells.
+     */
+    public boolean mayHideALogin(NodeName owner, Service site) {
+        return unheard.contains(owner)
+                && site.isListedSite()
+                && !(site.isFollowed() || site.hasPublicPort() || site.isDeclaredOpen() || site.hasAuthentication())
+                && site.backends().stream()
+                        .anyMatch(backend ->
+                                backend.node().equals(owner) && backend.url().isEmpty());
+    }
+
+    /** Returns the note on a node that has not said whether it is public. */
+    public ClosedByDefault unsaid(NodeName node) {
+        return unheard.contains(node)
+                ? new ClosedByDefault(
+                        "public on " + node,
+                        "the Outrider of " + node + " has never answered",
+                        "until it does, its listed backends are left out, since a router there may have access control",
+                        "Start it with 'public: true' or 'public: false' in its watcher.yaml, or give its sites 'public:"
+                                + " true' in services.yaml.")
+                : PublicLine.missingAt(node);
+    }
+
     /** Returns true if the host is private at a further entry point, which the firewall of any node may close. */
     public boolean isPrivateAtFurtherPort(NodeName owner, String host, DiscoveryRules rules) {
         return byNode.containsKey(owner) && !rules.lists(host) && !publishes(owner, host);
@@ -78,9 +106,9 @@ public record FleetExposure(NodeName self, Map<NodeName, NodeExposure> byNode, b
     /** Returns why this node does not use a copy that it {@link #withholds}, with the line that would change that. */
     public WithheldSite why(NodeName owner, String host) {
         boolean byName = PrivateNames.isPrivateName(host);
-        NodeName silent = byName || of(owner).declared() ? self : owner;
+        NodeName silent = !unheard.contains(owner) && (byName || of(owner).declared()) ? self : owner;
         if (!of(silent).declared()) {
-            return new WithheldSite(PublicLine.missingAt(silent), WithheldSite.Effect.DOWN);
+            return new WithheldSite(unsaid(silent), WithheldSite.Effect.DOWN);
         }
         ClosedByDefault why = new ClosedByDefault(
                 "private on " + owner,

@@ -11,12 +11,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.LocalInterfaceAddresses;
@@ -299,14 +297,6 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider {
         return () -> settings.isEmpty() ? saved : peers;
     }
 
-    /** Returns those of the peers that have not answered this process, nor an earlier one. */
-    public Set<NodeName> neverHeard(Peers known) {
-        return known.all().stream()
-                .filter(peer -> peer.lastReport().isEmpty() && !savedExposures.containsKey(peer.node()))
-                .map(Peer::node)
-                .collect(Collectors.toUnmodifiableSet());
-    }
-
     /** Publishes this node's report in the store soon, because it has changed. */
     public void publishSoon() {
         store.publishSoon();
@@ -399,8 +389,7 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider {
             keep();
             listeners.routing().run();
         }
-        if (!before.protectedSites().equals(after.protectedSites())
-                || !neverHeard(before).equals(neverHeard(after))) {
+        if (!before.protectedSites().equals(after.protectedSites())) {
             keep();
             listeners.outputs().run();
         }

@@ -130,6 +130,11 @@ public final class CurrentRoutingQueries {
                 .orElse(ContainerNamesByService.NONE);
     }
 
+    /** Returns why the hop keeps this node's clients from a site; empty if it does not. */
+    public Optional<String> hopFault() {
+        return routing.get().hopFault();
+    }
+
     /** Returns this node's hop to its own Traefik; empty without discovery. */
     public Optional<HaproxyToLocalTraefikHop> ownHop() {
         return routing.get().state().map(discovered -> new HaproxyToLocalTraefikHop(discovered.choices()));

@@ -3,7 +3,9 @@ package org.bolabaden.outrider.fleet.routing;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -27,13 +29,14 @@ record ExposureCollector(FleetRoutingInput input, ConfiguredNodes nodes, Map<Nod
                 .exposures()
                 .forEach((peer, reported) ->
                         all.put(peer, reported.orElse(before.getOrDefault(peer, NodeExposure.UNSAID))));
-        if (settings.isOfAFleet()) {
-            nodes.peers().forEach(peer -> all.putIfAbsent(peer, NodeExposure.UNSAID));
-        }
+        Set<NodeName> unheard = new TreeSet<>(settings.isOfAFleet() ? nodes.peers() : Set.of());
+        unheard.removeIf(peer -> input.peers().exposures().containsKey(peer)
+                || before.getOrDefault(peer, NodeExposure.UNSAID).declared());
+        unheard.forEach(peer -> all.putIfAbsent(peer, NodeExposure.UNSAID));
         all.keySet().retainAll(nodes.peers());
         Optional<Boolean> said = settings.declaredPublic();
         all.put(nodes.self(), new NodeExposure(said.orElse(false), said.isPresent(), published(claims)));
-        return new FleetExposure(nodes.self(), all, !nodes.peers().isEmpty());
+        return new FleetExposure(nodes.self(), all, unheard, !nodes.peers().isEmpty());
     }
 
     /** A site whose container has stopped stays as it was, so that its clients can wait for the successor. */

@@ -45,6 +45,11 @@ public record RoutingDecision(
         return new PrivateSiteCauses(exposure, running.registry(), routes).all(now);
     }
 
+    /** Returns why the hop keeps this node's clients from a site that it does not withhold. */
+    Optional<String> hopFault() {
+        return state().flatMap(state -> state.hopFault((owner, host) -> !exposure.withholds(owner, host, false)));
+    }
+
     Optional<ConfigWithDiscoveredServices> state() {
         return discovered.map(DiscoveryRoutingResult::state);
     }

@@ -53,7 +53,7 @@ public final class RoutingFromSavedState {
         FleetRoutingInput input = new FleetRoutingInput(
                 configured,
                 FleetRoutingInput.OwnNode.unread(new NodeCaCertificates().text(settings)),
-                LatestPeerReports.NONE.withExposures(settings.discovery().isPresent() ? Map.of() : reported(settings)),
+                LatestPeerReports.NONE.withExposures(reported(settings)),
                 new FleetRoutingInput.Connectivity(
                         HopProbeSnapshotFile.in(settings.stateDir()).read(),
                         saved.links(configured),
@@ -65,12 +65,15 @@ public final class RoutingFromSavedState {
                 input, PreviousRoutingState.of(saved, configured, HopSecret.random(), now));
     }
 
-    /** Without discovery, only the peers' saved reports tell who is public. */
+    /** The peers' saved reports tell who has answered. Without discovery, only they tell who is public. */
     private static Map<NodeName, Optional<NodeExposure>> reported(NodeSettings settings) {
         try {
             return PeerReportsFile.in(settings.stateDir()).read().entrySet().stream()
                     .collect(Collectors.toMap(
-                            Map.Entry::getKey, peer -> peer.getValue().exposure()));
+                            Map.Entry::getKey,
+                            peer -> peer.getValue()
+                                    .exposure()
+                                    .filter(_ -> settings.discovery().isEmpty())));
         } catch (IOException reportedByTheSidecar) {
             return Map.of();
         }

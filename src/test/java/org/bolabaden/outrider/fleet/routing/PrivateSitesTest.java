@@ -13,6 +13,8 @@ import org.bolabaden.outrider.fleet.discovery.routes.TestRoutes;
 import org.bolabaden.outrider.fleet.ownership.NodeExposure;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.fleet.routing.saved.RoutingStateStore;
+import org.bolabaden.outrider.fleet.traefik.model.ApiConfigParser;
+import org.bolabaden.outrider.fleet.traefik.model.Configs;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -110,6 +112,76 @@ class PrivateSitesTest {
         assertThat(used(here.hears(LocalRoutingReport.NONE).decides(NOW))).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+    void eachListedBackendOnANodeThatHasNeverAnsweredIsLeftOut(boolean isPublic, boolean discovers) throws Exception {
+        String watcher = (discovers ? DISCOVERY : "peers: {token_file: token}\n") + "public: " + isPublic;
+        String both = SHOP.replace("['node2:80']", "['node1:80', 'node2:80']");
+        DecidingNode here = node(TestRoutes.HERE, watcher, both);
+
+        RoutingDecision before = here.decides(NOW);
+        assertThat(used(before)).containsExactly(TestRoutes.HERE);
+        assertThat(causes(before))
+                .singleElement()
+                .asString()
+                .startsWith("well the Outrider of node2 has never answered");
+
+        here.hears(node(TestRoutes.OTHER, PUBLIC, both).decides(NOW).report());
+        assertThat(used(here.decides(NOW))).containsExactly(TestRoutes.HERE, TestRoutes.OTHER);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+                backends: ['node2:80']                      | 0
+                backends: ['node2:80'], allow: [10.0.0.0/8] | 0
+                backends: ['node2:80'], public: true        | 1
+                backends: ['node2:80'], middlewares: []     | 1
+                backends: [{url: 'https://node2'}]          | 1
+                backends: ['10.8.0.9:80']                   | 1
+                """)
+    void aSilentNodesBackendServesOnlyWhereNoLoginCanBeBypassed(String entry, int backends) throws Exception {
+        RoutingDecision decision = node(
+                        TestRoutes.HERE, DISCOVERY + PRIVATE, "http: {shop.example.org: {" + entry + "}}")
+                .decides(NOW);
+
+        assertThat(used(decision)).hasSize(backends);
+        assertThat(causes(decision).getFirst()).startsWith(backends == 0 ? "down" : "well");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "true, true, '', '', forwardedHeaders.trustedIPs",
+        "true, false, '', '', ",
+        "false, false, '', '', forwardedHeaders.trustedIPs",
+        "true, true, 10.8.0.0/24, '', ",
+        "true, true, 10.8.0.0/24, bans@file, bans@file",
+        "true, false, 10.8.0.0/24, bans@file, "
+    })
+    void aSiteThatTheHopCannotCarryIsAFaultUnlessItIsPrivate(
+            boolean here, boolean there, String trusted, String middleware, @Nullable String fault) throws Exception {
+        String watcher =
+                DISCOVERY + "templates: [{input: 'builtin:traefik-http', output: /dynamic/outrider.yaml}]\npublic: ";
+        String entryPoints = "[{name: websecure, address: ':443', forwardedHeaders: {trustedIPs: [" + trusted + "]}}]";
+        ApiConfigParser.Lists none = Configs.lists("[]", "[]", "[]");
+        ApiConfigParser.Lists shop = Configs.lists(
+                "[{name: shop@file, rule: 'Host(`shop.example.org`)', entryPoints: [websecure], service: app, tls: {}, middlewares: ["
+                        + middleware + "]}]",
+                "[{name: app@file, loadBalancer: {servers: [{url: 'http://app:8080'}]}}]",
+                "[{name: bans@file, plugin: {bans: {}}}]");
+        DecidingNode owner = node(TestRoutes.OTHER, watcher + there, "").reads(Configs.api(entryPoints, shop, none));
+
+        RoutingDecision decision = node(TestRoutes.HERE, watcher + here, "")
+                .reads(Configs.api(entryPoints, none, none))
+                .hears(owner.decides(NOW).report())
+                .decides(NOW);
+
+        if (fault == null) {
+            assertThat(decision.hopFault()).isEmpty();
+        } else {
+            assertThat(decision.hopFault().orElseThrow()).contains(fault);
+        }
+    }
+
     @Test
     void aListedServicePublishesItsBackendsButNoPrivateName() throws Exception {
         String published = SHOP.replace("]}", "], public: true}");
@@ -125,7 +197,7 @@ class PrivateSitesTest {
         RoutingDecision decision = node(TestRoutes.HERE, watcher + PUBLIC, SHOP).decides(NOW);
 
         assertThat(used(decision)).isEmpty();
-        assertThat(causes(decision)).first().asString().startsWith("down node2 has not said");
+        assertThat(causes(decision)).first().asString().startsWith("down the Outrider of node2 has never answered");
     }
 
     @Test

@@ -66,7 +66,7 @@ public final class SimulatedDecisions {
                 LocalRoutingReport.NONE,
                 Optional.empty(),
                 previous,
-                new FleetExposure(configured.settings().node(), Map.of(), false));
+                new FleetExposure(configured.settings().node(), Map.of(), Set.of(), false));
     }
 
     /** Returns the events for what has changed between two decisions. */

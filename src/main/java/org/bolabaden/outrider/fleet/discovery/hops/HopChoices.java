@@ -197,7 +197,6 @@ public record HopChoices(
                 entryPoint.scheme(),
                 fault.isPresent() ? HopToPeerEntryPoint.Kind.NONE : kind,
                 fault.orElse(""),
-                fault.isPresent() && hasRoutes(entryPoint.node(), entryPoint.scheme()),
                 detour(entryPoint.node()));
     }
 

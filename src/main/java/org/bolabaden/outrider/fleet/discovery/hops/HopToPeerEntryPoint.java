@@ -9,11 +9,10 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
  * How this node passes requests on to one entry point of another node.
  *
  * @param reason why the hop does not work, with the remedy; empty if it does
- * @param broken whether it does not work, and the entry point has routes
  * @param detour the node by way of which the requests go, since this node has no direct link
  */
 public record HopToPeerEntryPoint(
-        NodeName node, EntryPointScheme scheme, Kind kind, String reason, boolean broken, Optional<NodeName> detour) {
+        NodeName node, EntryPointScheme scheme, Kind kind, String reason, Optional<NodeName> detour) {
 
     /** The kind of hop. */
     public enum Kind {

@@ -50,7 +50,7 @@ public record PassthroughPeers(
                 unavailable,
                 List.of(),
                 OneAtATimeRelays.NONE,
-                new FleetExposure(self, Map.of(), false),
+                new FleetExposure(self, Map.of(), Set.of(), false),
                 DiscoveryRules.ALL);
     }
 

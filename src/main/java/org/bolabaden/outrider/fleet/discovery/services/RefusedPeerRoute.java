@@ -4,10 +4,11 @@ import org.bolabaden.outrider.config.registry.routes.HopConfig;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /**
- * A route of another node that this node refuses, because the hop to that node would not be safe for it.
+ * A route of another node that this node refuses.
  *
  * @param requests which requests are refused
  * @param node the node that has the route
  * @param reason the cause and its remedies
+ * @param byHop false if another claim to the host is the cause
  */
-public record RefusedPeerRoute(HopConfig.Closed requests, NodeName node, String reason) {}
+public record RefusedPeerRoute(HopConfig.Closed requests, NodeName node, String reason, boolean byHop) {}

@@ -29,7 +29,7 @@ public record RejectedHostClaimHandler(
                         && wouldBeOpened(refusal.claim()))
                 .flatMap(refusal -> closed(refusal.claim())
                         .map(requests ->
-                                new RefusedPeerRoute(requests, refusal.claim().node(), refusal.reason())));
+                                new RefusedPeerRoute(requests, refusal.claim().node(), refusal.reason(), false)));
     }
 
     /**

@@ -72,7 +72,8 @@ record RouteHopPlanner(
         if (route.isGone() || route.apart().containsKey(hops.self())) {
             return Optional.empty();
         }
-        return others().flatMap(node -> whyNot(node).map(why -> new RefusedPeerRoute(closed(), node, why)).stream())
+        return others().flatMap(
+                        node -> whyNot(node).map(why -> new RefusedPeerRoute(closed(), node, why, true)).stream())
                 .findFirst();
     }
 

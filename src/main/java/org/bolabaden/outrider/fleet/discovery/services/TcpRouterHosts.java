@@ -71,6 +71,7 @@ public record TcpRouterHosts(Set<String> hosts) {
                 .map(node -> new RefusedPeerRoute(
                         new HopConfig.Closed(route.host(), route.rule(), EntryPointScheme.HTTPS, 0),
                         node,
-                        "a TCP router of this node has the same host name, and takes precedence"));
+                        "a TCP router of this node has the same host name, and takes precedence",
+                        false));
     }
 }

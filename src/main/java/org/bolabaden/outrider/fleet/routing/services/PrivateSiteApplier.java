@@ -43,8 +43,9 @@ public record PrivateSiteApplier(FleetExposure exposure, HopChoices hops, List<R
                         service.backends().stream().map(exposure::nodeOf),
                         routers(service).flatMap(router -> router.edges().keySet().stream()))
                 .toList();
-        List<NodeName> withheld =
-                owners.stream().filter(node -> isWithheld(service, node)).toList();
+        List<NodeName> withheld = owners.stream()
+                .filter(node -> isWithheld(service, node) || exposure.mayHideALogin(node, service))
+                .toList();
         if (withheld.isEmpty()) {
             return Optional.empty();
         }

@@ -9,7 +9,6 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.WithheldSite;
-import org.bolabaden.outrider.config.registry.load.warnings.PublicLine;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRoute;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
@@ -26,7 +25,7 @@ public record PrivateSiteCauses(FleetExposure exposure, Registry running, Map<No
         exposure.byNode().keySet().stream()
                 .filter(node ->
                         exposure.byNode().size() > 1 && !exposure.of(node).declared())
-                .forEach(node -> down.put(PublicLine.missingAt(node), new ArrayList<>()));
+                .forEach(node -> down.put(exposure.unsaid(node), new ArrayList<>()));
         running.services()
                 .forEach((name, service) -> service.withheld(WithheldSite.Effect.DOWN)
                         .ifPresent(site -> down.computeIfAbsent(site.why(), _ -> new ArrayList<>())

@@ -2,7 +2,6 @@ package org.bolabaden.outrider.fleet.discovery.hops;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.NODES;
-import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.http;
 import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.https;
 import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.node;
 import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.at;
@@ -10,19 +9,13 @@ import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.entryPoin
 import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.route;
 
 import java.net.URI;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeResult;
-import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
-import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
-import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What node1 reports of its hop to another node: the kind, the remedy, and whether the hop counts as broken. */
+/** What node1 reports of its hop to another node: the kind and the remedy. */
 class HopChoicesReasonsTest {
     private static final NodeRoute SHOP = route("shop.example.org");
 
@@ -41,7 +34,6 @@ class HopChoicesReasonsTest {
         assertThat(fleet.choices().whyNot(https(2))).hasValue(hop().reason());
         assertThat(hop().kind()).isEqualTo(HopToPeerEntryPoint.Kind.NONE);
         assertThat(hop().reason()).contains(reason);
-        assertThat(hop().broken()).isTrue();
     }
 
     @Test
@@ -50,7 +42,7 @@ class HopChoicesReasonsTest {
 
         assertThat(hop())
                 .isEqualTo(new HopToPeerEntryPoint(
-                        node(2), EntryPointScheme.HTTPS, HopToPeerEntryPoint.Kind.PROXY, "", false, Optional.empty()));
+                        node(2), EntryPointScheme.HTTPS, HopToPeerEntryPoint.Kind.PROXY, "", Optional.empty()));
     }
 
     @Test
@@ -69,31 +61,13 @@ class HopChoicesReasonsTest {
         assertThat(fleet.choices().whyNot(https(2))).isEmpty();
         assertThat(hop().kind()).isEqualTo(HopToPeerEntryPoint.Kind.NONE);
         assertThat(hop().reason()).isEqualTo("HAProxy does not answer");
-        assertThat(hop().broken()).isTrue();
     }
 
     @Test
-    void aMasqueradeBreaksTheHopToANodeThatHasRoutes() {
+    void aMasqueradeIsNamed() {
         fleet.isMasqueradedAt(2);
 
         assertThat(hop().reason()).contains("masquerades", "never trust the gateway");
-        assertThat(hop().broken()).isTrue();
-    }
-
-    @Test
-    void aMasqueradeBreaksNothingAtAnEntryPointWithoutRoutes() {
-        Map<EntryPointScheme, TraefikCapabilities.OfEntryPoint> entryPoints =
-                Map.of(EntryPointScheme.HTTPS, entryPoint(NODES), EntryPointScheme.HTTP, entryPoint(NODES));
-        fleet.has(
-                2,
-                new TraefikCapabilities(true, true, true, List.of(), List.of(), entryPoints, NodeLinkReport.WHOLE),
-                SHOP);
-        fleet.proofs.put(http(2), new HopProbeResult(new Endpoint("10.8.0.2", 80), true, false, false));
-
-        HopToPeerEntryPoint plain = fleet.choices().to(http(2));
-
-        assertThat(plain.reason()).contains("masquerades");
-        assertThat(plain.broken()).isFalse();
     }
 
     @Test
@@ -112,7 +86,6 @@ class HopChoicesReasonsTest {
         fleet.lacksHaproxy(entryPoint());
 
         assertThat(hop().kind()).isEqualTo(HopToPeerEntryPoint.Kind.HEADERS);
-        assertThat(hop().broken()).isFalse();
     }
 
     @Test

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.routes.EntryPointDetour;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -42,7 +43,7 @@ class StricterEntryPointTest {
     }
 
     private Optional<NodeName> entrance() {
-        return new StricterEntryPoint(routes, nodes, new FleetExposure(ALDER, exposures, false))
+        return new StricterEntryPoint(routes, nodes, new FleetExposure(ALDER, exposures, Set.of(), false))
                 .detour(Claims.registry())
                 .map(EntryPointDetour::via);
     }
