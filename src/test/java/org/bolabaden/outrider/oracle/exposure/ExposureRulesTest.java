@@ -6,10 +6,12 @@ import static org.bolabaden.outrider.oracle.exposure.Client.OWNER;
 import static org.bolabaden.outrider.oracle.exposure.Client.STRANGER;
 import static org.bolabaden.outrider.oracle.exposure.Client.TRAVELLER;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.bolabaden.outrider.oracle.Yaml;
 import org.junit.jupiter.api.Test;
 
 /** The oracle notices both a site that is too open and one that is too closed. */
@@ -78,12 +80,12 @@ class ExposureRulesTest {
         assertThat(isOutage(site)).isTrue();
         assertThat(isOutage(site(open(AT_HOME)))).isFalse();
         assertThat(isOutage(site(withPassword(PUBLIC)))).isFalse();
-        assertThat(new StatusPage(false, List.of(site.host()), false).tellsOf(site, false))
-                .isTrue();
-        assertThat(new StatusPage(true, List.of(site.host()), false).tellsOf(site, false))
-                .isFalse();
-        assertThat(new StatusPage(false, List.of("HAProxy"), false).tellsOf(site, false))
-                .isFalse();
+        List<JsonNode> itsOwn = List.of(Yaml.read("{kind: service, down: [%s]}", site.host()));
+        List<JsonNode> ofTheHop = List.of(Yaml.read("{kind: %s}", "hop"));
+        assertThat(new StatusPage(false, itsOwn, false).tellsOf(site, false)).isTrue();
+        assertThat(new StatusPage(true, itsOwn, false).tellsOf(site, false)).isFalse();
+        assertThat(new StatusPage(false, ofTheHop, false).tellsOf(site, false)).isFalse();
+        assertThat(new StatusPage(false, ofTheHop, false).tellsOf(site, true)).isTrue();
     }
 
     private static boolean isOutage(Site site) {

@@ -151,19 +151,27 @@ final class ExposureTrial implements AutoCloseable {
                     : hidden.stream().map(Answer::visit).toList();
         } while (!open.isEmpty() && pausesBefore(start.plus(least).plus(STABLE)));
         hidden.forEach(answer -> findings.add(new Finding(Breach.HIDDEN, answer)));
+        hidden.stream()
+                .map(answer -> fleet.fleet().node(answer.visit().node()))
+                .distinct()
+                .forEach(node -> System.out.println("exposure: " + node + " says: " + StatusPage.of(node)));
     }
 
     private List<Answer> untold(List<Answer> outages) {
         Map<FleetNode, StatusPage> pages = new HashMap<>();
         return outages.stream()
-                .filter(answer -> {
-                    FleetNode node = fleet.fleet().node(answer.visit().node());
-                    boolean dead =
-                            round.wiring().hasHaproxy() && !node.haproxy().isRunning();
-                    return !pages.computeIfAbsent(node, StatusPage::of)
-                            .tellsOf(answer.visit().site(), dead);
-                })
+                .filter(answer -> !pages.computeIfAbsent(
+                                fleet.fleet().node(answer.visit().node()), StatusPage::of)
+                        .tellsOf(answer.visit().site(), isWayBroken(answer.visit())))
                 .toList();
+    }
+
+    private boolean isWayBroken(Visit visit) {
+        boolean dead = round.wiring().hasHaproxy()
+                && !fleet.fleet().node(visit.node()).haproxy().isRunning();
+        return dead
+                || nodes(Place.UNTRUSTING::equals)
+                        .anyMatch(node -> visit.site().copyOn(node).isPresent());
     }
 
     /** Waits a moment, unless that time has come. */

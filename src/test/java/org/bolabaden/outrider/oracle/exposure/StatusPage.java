@@ -12,7 +12,9 @@ import org.bolabaden.outrider.endtoend.rig.Reports;
  * @param problems the causes that are more than a note
  * @param hasMore whether there are more causes than the API lists
  */
-record StatusPage(boolean isWell, List<String> problems, boolean hasMore) {
+record StatusPage(boolean isWell, List<JsonNode> problems, boolean hasMore) {
+    private static final List<String> OF_THE_WAY = List.of("hop", "proxy", "socket");
+
     static StatusPage of(FleetNode node) {
         JsonNode overview = Reports.overview(node);
         return new StatusPage(
@@ -20,17 +22,22 @@ record StatusPage(boolean isWell, List<String> problems, boolean hasMore) {
                 overview.path("causes")
                         .valueStream()
                         .filter(cause -> !cause.path("condition").asText().equals("well"))
-                        .map(JsonNode::toString)
                         .toList(),
                 overview.path("more").asInt() > 0);
     }
 
-    /** Among fifty sites, another one may be down by right. So a problem has to name this one, or a proxy that is dead. */
-    boolean tellsOf(Site site, boolean haproxyIsDead) {
+    /**
+     * Among fifty sites, another one may be down by right. So a problem has to name this one.
+     *
+     * @param wayIsBroken whether a problem of the hop or of a proxy may stand for all sites behind it
+     */
+    boolean tellsOf(Site site, boolean wayIsBroken) {
         return !isWell
                 && (hasMore
                         || problems.stream()
-                                .anyMatch(
-                                        one -> one.contains(site.id()) || (haproxyIsDead && one.contains("HAProxy"))));
+                                .anyMatch(one -> one.toString().contains(site.id())
+                                        || (wayIsBroken
+                                                && OF_THE_WAY.contains(
+                                                        one.path("kind").asText()))));
     }
 }
