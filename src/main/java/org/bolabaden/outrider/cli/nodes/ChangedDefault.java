@@ -7,6 +7,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
+import org.bolabaden.outrider.fleet.docker.OutriderLabels;
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
 /**
@@ -17,7 +19,9 @@ public enum ChangedDefault implements LowerCaseEnum {
     /** Copies share their clients only where the owner has said so. */
     DECLARED_POOLS,
     /** A node is public only where the owner has said so. */
-    DECLARED_PUBLIC;
+    DECLARED_PUBLIC,
+    /** A private TCP service is not served while Docker publishes its port to strangers. */
+    OPEN_PORTS;
 
     // The scripts of the last release would stop a downgrade for each of its defaults that a node does not name.
     private static final List<String> OF_THE_LAST_RELEASE = List.of(
@@ -72,6 +76,16 @@ public enum ChangedDefault implements LowerCaseEnum {
         return switch (this) {
             case DECLARED_POOLS -> UndeclaredPools.of(node);
             case DECLARED_PUBLIC -> UndeclaredNode.of(node);
+            case OPEN_PORTS -> node.settings().declaredPublic().orElse(true) ? openPorts(node) : Stream.empty();
         };
+    }
+
+    private static Stream<Finding> openPorts(NodeBeforeUpgrade node) {
+        LocalPublishedServices all = OutriderLabels.read(node.containers());
+        return all.onPublicNode().notReached().stream()
+                .filter(fault -> !all.notReached().contains(fault))
+                .map(fault -> new Finding(
+                        fault.container() + " on " + node.name() + " would not be served: " + fault.reason() + ".",
+                        "Write that address before the port in its 'ports' line, and recreate it."));
     }
 }

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import org.bolabaden.outrider.config.registry.PeerList;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
@@ -28,14 +27,13 @@ import org.bolabaden.outrider.support.observe.Event;
 /**
  * What a node runs, according to the files of its sidecar, which may be of the last release.
  *
- * @param owesPublic whether it has peers, and its watcher.yaml lacks {@code public}
  * @param formerPools the ids of the claims that 0.8.0 stores as {@code pool}, although no label says so
  * @param containers the running ones; none if the node does not ask Docker
  * @param refused those that the installer's filter keeps from Traefik
  */
 record NodeBeforeUpgrade(
         NodeName name,
-        boolean owesPublic,
+        NodeSettings settings,
         Registry registry,
         SavedRouting saved,
         Set<String> formerPools,
@@ -62,9 +60,7 @@ record NodeBeforeUpgrade(
                 .map(docker);
         return new NodeBeforeUpgrade(
                 registry.nameOf(settings.node()),
-                settings.declaredPublic().isEmpty()
-                        && settings.isOfAFleet()
-                        && !PeerList.of(settings, registry).isEmpty(),
+                settings,
                 registry,
                 saved,
                 OWNERS.read(state.resolve("owners.json"), owners -> Set.copyOf(owners.formerPools()))

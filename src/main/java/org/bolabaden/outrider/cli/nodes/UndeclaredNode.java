@@ -4,6 +4,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.nodes.ChangedDefault.Finding;
 import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.load.warnings.PublicLine;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.support.names.PrivateNames;
 
@@ -12,7 +13,7 @@ final class UndeclaredNode {
     private UndeclaredNode() {}
 
     static Stream<Finding> of(NodeBeforeUpgrade node) {
-        if (!node.owesPublic()) {
+        if (PublicLine.missingIn(node.settings(), node.registry()).isEmpty()) {
             return Stream.empty();
         }
         String sites = Stream.concat(labelled(node), listed(node))

@@ -6,9 +6,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.fleet.docker.Container;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -57,7 +59,23 @@ class ChangedDefaultTest {
         assertThat(findings("", two)).as("a lone sidecar that lists machines").isEmpty();
     }
 
-    private List<ChangedDefault.Finding> findings(String lines, String nodes) throws Exception {
+    @Test
+    void aPrivateTcpServiceIsListedWhileDockerPublishesItsPortToStrangers() throws Exception {
+        String lone = "a: {address: 10.8.0.1}";
+
+        assertThat(findings("public: true", lone, databaseAt("")))
+                .singleElement()
+                .satisfies(finding -> assertThat(finding.change()).contains("db on a", "15432"));
+        assertThat(findings("public: true", lone, databaseAt("10.8.0.1"))).isEmpty();
+        assertThat(findings("public: false", lone, databaseAt(""))).isEmpty();
+    }
+
+    private static Container databaseAt(String address) {
+        List<Container.Port> ports = List.of(new Container.Port(5432, 15432, address, false));
+        return new Container("db", "db", "postgres", Map.of("outrider.tcp", "5432"), ports, false, Optional.empty());
+    }
+
+    private List<ChangedDefault.Finding> findings(String lines, String nodes, Container... running) throws Exception {
         Files.writeString(directory.resolve("token"), "7c0f6b1e-52d4-4a39-9e86-b3d1f04a27c5");
         Files.writeString(
                 directory.resolve("watcher.yaml"), "{node: a, state_dir: '%s', %s}".formatted(directory, lines));
@@ -70,8 +88,18 @@ class ChangedDefaultTest {
               other.example.org: {backends: ['b:80']}
             """.formatted(nodes));
         ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
+        NodeBeforeUpgrade read =
+                NodeBeforeUpgrade.read(files.settings(), files.registry(files.settings()), UnaryOperator.identity());
         return ChangedDefault.findings(
-                NodeBeforeUpgrade.read(files.settings(), files.registry(files.settings()), UnaryOperator.identity()),
+                new NodeBeforeUpgrade(
+                        read.name(),
+                        read.settings(),
+                        read.registry(),
+                        read.saved(),
+                        read.formerPools(),
+                        read.primaries(),
+                        List.of(running),
+                        read.refused()),
                 Set.of());
     }
 }
