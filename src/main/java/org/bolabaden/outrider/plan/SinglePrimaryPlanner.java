@@ -74,7 +74,7 @@ record SinglePrimaryPlanner(Service service, PlanInput input) {
                         ? plan(
                                 backend,
                                 Admin.READY,
-                                "the primary" + epoch(offered) + ": new sessions wait for the end of its failover",
+                                "the primary" + epoch(offered) + ": new sessions wait until it takes writes",
                                 order(backend))
                         : ready(backend, "the primary" + epoch(offered) + ": " + offered.proof());
     }

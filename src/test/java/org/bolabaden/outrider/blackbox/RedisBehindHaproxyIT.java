@@ -140,7 +140,7 @@ class RedisBehindHaproxyIT {
         try (RedisWriters writers = writers()) {
             RedisProcess old = fleet.primary();
             old.kill();
-            RedisWriters.sendAndGiveUp(port, "abandoned");
+            RedisWriters.sendAndGiveUp(port, "abandoned", 1);
             RedisProcess next = awaitSuccessorOf(old);
             writers.awaitWrites();
 

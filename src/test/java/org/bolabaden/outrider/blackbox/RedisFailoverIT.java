@@ -64,21 +64,45 @@ class RedisFailoverIT {
             assertThat(proxied.lostAt(next)).isEmpty();
             assertThat(direct.lostAt(next)).isEmpty();
             assertThat(proxied.errors()).hasSizeLessThanOrEqualTo(CONNECTIONS);
+            assertThat(direct.errors().getFirst()).doesNotContain("READONLY");
         }
     }
 
+    /** The replicas cannot log in for a while. */
+    private static void restartWithoutReplicas(RedisSite site, RedisWriters writers) {
+        List<RedisProcess> replicas = List.of(site.redis(2), site.redis(3));
+        replicas.forEach(replica -> replica.ask("CONFIG", "SET", "masterauth", "wrong"));
+        writers.kill(site.redis(1));
+        site.redis(1).start();
+        await().pollDelay(Duration.ofSeconds(1)).until(() -> true);
+        replicas.forEach(replica -> replica.ask("CONFIG", "SET", "masterauth", RedisSite.PASSWORD));
+        writers.awaitWrites();
+    }
+
     @Test
-    void newConnectionsWaitForTheSuccessorOfAKilledPrimaryUnlessTheyGiveUp() throws IOException {
+    void newConnectionsWaitForARestartedPrimaryAndForTheSuccessorOfAKilledOneUnlessTheyGiveUp() throws IOException {
         try (RedisSite site = new RedisSite(directory, HaproxyVersion.V3_2);
                 RedisWriters writers = new RedisWriters(CONNECTIONS, site.port)) {
+            restartWithoutReplicas(site, writers);
+            assertThat(writers.errors()).hasSize(CONNECTIONS).noneMatch(error -> error.contains("NOREPLICAS"));
+            site.fleet.awaitQuiet();
+
             writers.kill(site.redis(1));
-            RedisWriters.sendAndGiveUp(site.port, "abandoned");
+            RedisWriters.sendAndGiveUp(site.port, "abandoned", 1);
+            await().atMost(Sidecar.TIMEOUT)
+                    .until(() -> site.edge
+                            .ask("show stat")
+                            .lines()
+                            .noneMatch(row -> row.startsWith("redis-main")
+                                    && row.contains("" + site.redis(1).port())
+                                    && row.contains(",UP,")));
+            RedisWriters.sendAndGiveUp(site.port, "large", 60_000);
             RedisProcess next = site.fleet.awaitOtherThan(site.redis(1));
             site.awaitWriteTo(next);
             writers.awaitWrites();
 
-            assertThat(writers.errors()).hasSizeLessThanOrEqualTo(CONNECTIONS);
-            assertThat(next.ask("EXISTS", "abandoned")).isEqualTo(0L);
+            assertThat(writers.errors()).hasSizeLessThanOrEqualTo(2 * CONNECTIONS);
+            assertThat(next.ask("EXISTS", "abandoned", "large")).isEqualTo(0L);
         }
     }
 

@@ -133,7 +133,7 @@ class RedisRunbooksIT {
                             .contains("would refuse writes"));
             site.redis(2).kill();
             site.redis(3).kill();
-            site.awaitWrite("NOREPLICAS");
+            site.awaitWrite("cut");
             await().atMost(Sidecar.TIMEOUT)
                     .until(() -> site.sidecar
                             .get("/api/v1/overview")

@@ -3,13 +3,15 @@ package org.bolabaden.outrider.health.sentinel;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.decision.Handover;
 import org.bolabaden.outrider.health.sentinel.decision.Precaution;
@@ -18,7 +20,6 @@ import org.bolabaden.outrider.health.sentinel.decision.SentinelPrimaryState;
 import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
 import org.bolabaden.outrider.health.sentinel.replies.PrimaryInfo;
 import org.bolabaden.outrider.health.sentinel.sessions.OldPrimary;
-import org.bolabaden.outrider.health.sentinel.sessions.PrimarySwitchover;
 import org.bolabaden.outrider.health.sentinel.sessions.SentinelConnector;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
@@ -29,26 +30,30 @@ final class Handovers {
 
     // Until a Sentinel has told its own setting, the shortest usual one is assumed.
     private static final Duration USUAL_DOWN_AFTER = Duration.ofSeconds(1);
-    // The last pause is not renewed, so it has to cover the demotion's round trips on a busy host. The demotion ends
-    // it.
-    private static final Duration FOR_THE_DEMOTION = Duration.ofSeconds(3);
 
     private final SentinelConnector connector;
     private final Supplier<Map<Endpoint, PrimaryInfo>> infos;
     private final EventSink events;
     private final Runnable whenChanged;
+    private final BiConsumer<BackendId, String> whenLost;
     private final long origin = System.nanoTime();
     private final Map<ServiceName, Handover> underWay = new HashMap<>();
     private final Map<ServiceName, Integer> neededReplicas = new HashMap<>();
-    private final Set<ServiceName> movedByCommand = new HashSet<>();
+    private final Map<ServiceName, CompletionStage<Long>> lacking = new HashMap<>();
     private Map<ServiceName, SinglePrimaryService> services = Map.of();
 
     /**
      * Creates it without services.
      *
      * @param whenChanged is called when a server's answer changes what {@link #primaries} returns
+     * @param whenLost is told of a new primary that lacks writes, and how many
      */
-    Handovers(SentinelConnector connector, EventSink events, Runnable whenChanged) {
+    Handovers(
+            SentinelConnector connector,
+            EventSink events,
+            Runnable whenChanged,
+            BiConsumer<BackendId, String> whenLost) {
+        this.whenLost = whenLost;
         this.connector = connector;
         this.infos = connector.infoSource();
         this.events = events;
@@ -59,11 +64,6 @@ final class Handovers {
         services = tracked.stream().collect(Collectors.toMap(SinglePrimaryService::service, service -> service));
         underWay.keySet().retainAll(services.keySet());
         neededReplicas.keySet().retainAll(services.keySet());
-    }
-
-    /** Says whether a {@link PrimarySwitchover} is at work on the service, which gives its own warnings. */
-    synchronized void setMovedByCommand(ServiceName service, boolean moved) {
-        var _ = moved ? movedByCommand.add(service) : movedByCommand.remove(service);
     }
 
     /**
@@ -80,6 +80,9 @@ final class Handovers {
         }
         Duration now = Duration.ofNanos(System.nanoTime() - origin);
         Handover before = underWay.remove(name);
+        if (before == null) {
+            lacking.remove(name);
+        }
         Handover.Step step = before == null
                 ? Handover.begin(state, () -> downAfter(name), now)
                 : before.next(state, downAfter(name), now);
@@ -87,11 +90,6 @@ final class Handovers {
         step.command()
                 .ifPresent(command ->
                         send(command, service, before == null ? step.handover().orElseThrow() : before));
-        state.lastDecision()
-                .primary()
-                .map(infos.get()::get)
-                .flatMap(PrimaryInfo::neededReplicas)
-                .ifPresent(needed -> neededReplicas.put(name, needed));
         return hold(state);
     }
 
@@ -104,27 +102,37 @@ final class Handovers {
 
     private void send(Handover.Command command, SinglePrimaryService service, Handover handover) {
         OldPrimary old = new OldPrimary(connector, service, handover.old());
-        boolean warns = !movedByCommand.contains(service.service());
+        ServiceName name = service.service();
         var _ = switch (command) {
             case Handover.Command.Pause(Duration time) ->
                 old.pause(time).whenComplete((_, failed) -> {
                     if (failed == null || OldPrimary.isRefusal(failed)) {
-                        answered(service.service(), handover, failed == null);
+                        answered(name, handover, failed == null);
                     }
                 });
-            case Handover.Command.Demote(Endpoint next) ->
-                old.pause(FOR_THE_DEMOTION)
-                        .handle((_, _) -> next)
-                        .thenCompose(old::demote)
-                        .whenComplete((_, failed) -> {
-                            if (failed != null && warns) {
-                                events.emit(Event.warn("primary_move_unsafe")
-                                        .service(service.service())
-                                        .backend(old.address())
-                                        .reason(old.notDemoted(failed)));
+            // Only one node's last demotion finds a primary to compare with, so each keeps its own earlier count.
+            case Handover.Command.Demote first
+            when !first.last() -> lacking.put(name, old.demote(first).exceptionally(_ -> 0L));
+            case Handover.Command.Demote last ->
+                old.demote(last)
+                        .exceptionally(failed -> {
+                            events.emit(unsafe(name, old.address(), old.notDemoted(failed)));
+                            return 0L;
+                        })
+                        .thenCombine(lacking.getOrDefault(name, CompletableFuture.completedStage(0L)), Math::max)
+                        .thenAccept(bytes -> {
+                            if (bytes > 0) {
+                                whenLost.accept(
+                                        new BackendId(name, last.next()),
+                                        "writes are lost: " + last.next() + " was promoted without the last " + bytes
+                                                + " bytes that " + old.address() + " had taken");
                             }
                         });
         };
+    }
+
+    static Event unsafe(ServiceName service, Endpoint old, String why) {
+        return Event.warn("primary_move_unsafe").service(service).backend(old).reason(why);
     }
 
     private synchronized void answered(ServiceName service, Handover asked, boolean paused) {
@@ -149,8 +157,19 @@ final class Handovers {
         return Optional.ofNullable(underWay.get(service))
                 .filter(handover -> state.lastDecision().primary().equals(Optional.of(handover.old())))
                 .flatMap(Handover::hold)
-                .or(() -> Optional.of(Precaution.HOLD_NEW)
-                        .filter(_ -> Handover.awaitsReplicas(state, neededReplicas.getOrDefault(service, 0))));
+                .or(() -> Optional.of(Precaution.HOLD_NEW).filter(_ -> Handover.refusesWrites(state, needed(state))));
+    }
+
+    /** A new primary has not told its setting yet, so its predecessor's counts. */
+    private int needed(SentinelPrimaryState state) {
+        ServiceName service = state.tracked().service();
+        PrimaryInfo info = state.lastDecision().primary().map(infos.get()::get).orElse(PrimaryInfo.NONE);
+        info.neededReplicas().ifPresent(needed -> neededReplicas.put(service, needed));
+        int lagging = info.replicas()
+                .filter(_ -> info.lacksReplicas())
+                .map(all -> all.lagging().size())
+                .orElse(0);
+        return neededReplicas.getOrDefault(service, 0) + lagging;
     }
 
     /** Returns the primaries of these states, with the holds that they need now. */

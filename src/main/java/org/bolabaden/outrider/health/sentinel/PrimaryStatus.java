@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.values.BackendId;
@@ -23,9 +22,11 @@ import org.bolabaden.outrider.health.sentinel.decision.StaticPrimaryState;
 import org.bolabaden.outrider.health.sentinel.decision.TrackedService;
 import org.bolabaden.outrider.health.sentinel.replies.Epoch;
 import org.bolabaden.outrider.health.sentinel.replies.MinReplicas;
+import org.bolabaden.outrider.health.sentinel.replies.PrimaryInfo;
 import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
 import org.bolabaden.outrider.health.sentinel.sessions.RedisConnectionStatus;
+import org.bolabaden.outrider.health.sentinel.sessions.SentinelConnector;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
@@ -86,11 +87,7 @@ public record PrimaryStatus(
     public record OfServer(
             BackendId backend, boolean up, String role, Optional<Endpoint> of, Optional<String> reason) {}
 
-    static PrimaryStatus of(
-            PrimaryState primaryState,
-            List<RedisConnectionStatus> sentinels,
-            List<RedisConnectionStatus> servers,
-            Map<Endpoint, Optional<MinReplicas>> minReplicas) {
+    static PrimaryStatus of(PrimaryState primaryState, SentinelConnector connector) {
         TrackedService tracked = primaryState.tracked();
         return new PrimaryStatus(
                 tracked.service(),
@@ -102,9 +99,11 @@ public record PrimaryStatus(
                 },
                 Optional.of(tracked.master()).filter(name -> !name.isEmpty()),
                 primaryState.primary(),
-                primaryState instanceof SentinelPrimaryState state ? sentinels(state, sentinels) : List.of(),
-                servers(primaryState, servers),
-                primaryState.offeredAt().flatMap(address -> minReplicas.getOrDefault(address, Optional.empty())),
+                primaryState instanceof SentinelPrimaryState state
+                        ? sentinels(state, connector.sentinels())
+                        : List.of(),
+                servers(primaryState, connector.servers()),
+                primaryState.offeredAt().map(connector.infos()::get).flatMap(PrimaryInfo::minReplicas),
                 primaryState.history().all());
     }
 

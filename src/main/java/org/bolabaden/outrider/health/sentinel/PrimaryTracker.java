@@ -27,9 +27,7 @@ import org.bolabaden.outrider.health.sentinel.decision.SentinelPrimaryState;
 import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
 import org.bolabaden.outrider.health.sentinel.decision.StaticPrimaryState;
 import org.bolabaden.outrider.health.sentinel.decision.TrackedService;
-import org.bolabaden.outrider.health.sentinel.replies.MinReplicas;
 import org.bolabaden.outrider.health.sentinel.risks.FailoverReadiness;
-import org.bolabaden.outrider.health.sentinel.sessions.RedisConnectionStatus;
 import org.bolabaden.outrider.health.sentinel.sessions.SentinelConnector;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
@@ -202,12 +200,8 @@ public final class PrimaryTracker {
          * @param connector tells which Sentinels and servers are connected
          */
         public Map<ServiceName, PrimaryStatus> statuses(SentinelConnector connector) {
-            List<RedisConnectionStatus> sentinels = connector.sentinels();
-            List<RedisConnectionStatus> servers = connector.servers();
-            Map<Endpoint, Optional<MinReplicas>> minReplicas = connector.minReplicas();
             Map<ServiceName, PrimaryStatus> all = new HashMap<>();
-            states.forEach(
-                    (service, state) -> all.put(service, PrimaryStatus.of(state, sentinels, servers, minReplicas)));
+            states.forEach((service, state) -> all.put(service, PrimaryStatus.of(state, connector)));
             return Map.copyOf(all);
         }
 

@@ -12,11 +12,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.OutboundAddressPolicy;
 import org.bolabaden.outrider.config.registry.PrimaryDetectionMethod;
@@ -32,8 +32,10 @@ import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.sentinel.decision.PrimaryState;
 import org.bolabaden.outrider.health.sentinel.decision.SentinelObservation;
 import org.bolabaden.outrider.health.sentinel.decision.SentinelObservationMessage;
+import org.bolabaden.outrider.health.sentinel.decision.SentinelPrimaryState;
 import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
 import org.bolabaden.outrider.health.sentinel.risks.FailoverRiskDiagnostics;
+import org.bolabaden.outrider.health.sentinel.sessions.OldPrimary;
 import org.bolabaden.outrider.health.sentinel.sessions.PrimarySwitchover;
 import org.bolabaden.outrider.health.sentinel.sessions.RedisConnectionStatus;
 import org.bolabaden.outrider.health.sentinel.sessions.SentinelConnector;
@@ -121,7 +123,21 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
                 STOP_TIMEOUT,
                 this::iterate,
                 bug -> events.emit(Event.error("primaries_fault").reason(String.valueOf(bug))));
-        this.handovers = new Handovers(connector, events, worker::wake);
+        this.handovers = new Handovers(connector, events, worker::wake, this::lostWrites);
+    }
+
+    private void lostWrites(BackendId next, String howMany) {
+        Instant now = clock.instant();
+        events.emit(
+                dataLoss.add(
+                        new RedisDataLoss(
+                                next.service(),
+                                next.endpoint(),
+                                now,
+                                "failover",
+                                howMany,
+                                "Have the applications repeat their last writes. 'outrider drain --move-primary' waits for replicas that lag.")));
+        noted(next.service(), Failover.Kind.WRITES_LOST, now, next.endpoint().toString(), howMany);
     }
 
     @Override
@@ -234,28 +250,16 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
      * @param service the service; empty means the only service that names a primary
      */
     public Optional<Endpoint> offeredAt(Optional<ServiceName> service, Registry registry) {
-        Map<ServiceName, Primary> all = primaries();
         List<ServiceName> named = registry.services().values().stream()
                 .filter(Service::namesPrimary)
                 .map(Service::name)
                 .toList();
         return service.or(() -> named.size() == 1 ? Optional.of(named.getFirst()) : Optional.empty())
-                .map(all::get)
-                .flatMap(Primary::offered)
-                .flatMap(id -> registry.backends().stream()
-                        .filter(backend -> backend.id().equals(id))
-                        .findFirst())
-                .map(Backend::address);
+                .flatMap(this::offeredAt);
     }
 
-    private Optional<Endpoint> offeredAt(SinglePrimaryService service, Predicate<BackendId> among) {
-        return Optional.ofNullable(primaries().get(service.service()))
-                .flatMap(Primary::offered)
-                .filter(among)
-                .flatMap(id -> service.listed().entrySet().stream()
-                        .filter(listed -> listed.getValue().equals(id))
-                        .map(Map.Entry::getKey)
-                        .findFirst());
+    private Optional<Endpoint> offeredAt(ServiceName service) {
+        return Optional.ofNullable(inForce.states().get(service)).flatMap(PrimaryState::offeredAt);
     }
 
     /** Returns the services whose offered primary is one of the given backends. */
@@ -291,23 +295,19 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
             if (tracked.isEmpty()) {
                 return Optional.of("SENTINEL FAILOVER of " + service + ": no sentinels are configured for " + service);
             }
-            Optional<Endpoint> old = offeredAt(tracked.get(), leaving);
+            Optional<Endpoint> old = offeredAt(service)
+                    .filter(at -> leaving.test(tracked.get().listed().get(at)));
             if (old.isEmpty()) {
                 return Optional.empty();
             }
-            handovers.setMovedByCommand(service, true);
-            try {
-                return new PrimarySwitchover(
-                                connector,
-                                tracked.get(),
-                                old.get(),
-                                () -> offeredAt(tracked.get(), any -> true),
-                                events,
-                                unsafe)
-                        .run(forced);
-            } finally {
-                handovers.setMovedByCommand(service, false);
-            }
+            // The operator may stop the old primary's Sentinel next, so the others must know of the move.
+            BooleanSupplier replaced = () -> inForce.states().get(service) instanceof SentinelPrimaryState state
+                    && state.offeredAt().isPresent()
+                    && !state.offeredAt().equals(old)
+                    && !state.lastDecision().byVotes();
+            Consumer<String> warned = unsafe.andThen(why -> events.emit(Handovers.unsafe(service, old.get(), why)));
+            return new PrimarySwitchover(new OldPrimary(connector, tracked.get(), old.get()), replaced, warned)
+                    .run(forced);
         }
     }
 
@@ -316,7 +316,7 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
         return tracker.snapshot().statuses(connector);
     }
 
-    /** The primaries that lost data in a restart within the last hour. */
+    /** The primaries that lost data within the last hour. */
     public List<RedisDataLoss> dataLosses() {
         return dataLoss.losses();
     }
@@ -356,7 +356,7 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
                 .forEach(service -> accept(
                         new SentinelObservationMessage(service, new SentinelObservation.Ticked(clock.instant()))));
         publish();
-        warnings.check(inForce, connector.minReplicas(), now).forEach(events::emit);
+        warnings.check(inForce, connector.infos(), now).forEach(events::emit);
         dataLoss.check(inForce, connector.infos(), now).forEach(events::emit);
         failovers.check(inForce.readiness(connector), now);
         if (isAtRest()) {

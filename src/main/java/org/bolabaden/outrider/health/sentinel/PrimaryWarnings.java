@@ -16,6 +16,7 @@ import org.bolabaden.outrider.health.sentinel.decision.Sentinel;
 import org.bolabaden.outrider.health.sentinel.decision.SentinelPrimaryState;
 import org.bolabaden.outrider.health.sentinel.replies.Epoch;
 import org.bolabaden.outrider.health.sentinel.replies.MinReplicas;
+import org.bolabaden.outrider.health.sentinel.replies.PrimaryInfo;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
@@ -42,10 +43,9 @@ public final class PrimaryWarnings {
     /**
      * Returns the warnings that are due now.
      *
-     * @param minReplicas how many replicas each offered primary needs to take a write, by address
+     * @param infos what each offered primary has said about itself, by address
      */
-    public List<Event> check(
-            PrimaryTracker.Snapshot snapshot, Map<Endpoint, Optional<MinReplicas>> minReplicas, Instant now) {
+    public List<Event> check(PrimaryTracker.Snapshot snapshot, Map<Endpoint, PrimaryInfo> infos, Instant now) {
         List<Event> events = new ArrayList<>();
         Map<List<Object>, Fault> faults = new HashMap<>();
         minReplicasReported.retain(snapshot.services());
@@ -54,7 +54,7 @@ public final class PrimaryWarnings {
                 Event event = Event.warn("primary_unknown").service(service).reason(unknown.reason());
                 faults.put(List.of("unknown", service), new Fault(UNKNOWN, event));
             }
-            minReplicas(service, state, minReplicas).ifPresent(events::add);
+            minReplicas(service, state, infos).ifPresent(events::add);
             if (state instanceof SentinelPrimaryState sentinelState) {
                 quorum(service, sentinelState, now, faults).ifPresent(events::add);
                 disagreements(service, sentinelState, faults);
@@ -128,10 +128,8 @@ public final class PrimaryWarnings {
                 }));
     }
 
-    private Optional<Event> minReplicas(
-            ServiceName service, PrimaryState state, Map<Endpoint, Optional<MinReplicas>> known) {
-        Optional<MinReplicas> found =
-                state.offeredAt().flatMap(address -> known.getOrDefault(address, Optional.empty()));
+    private Optional<Event> minReplicas(ServiceName service, PrimaryState state, Map<Endpoint, PrimaryInfo> infos) {
+        Optional<MinReplicas> found = state.offeredAt().map(infos::get).flatMap(PrimaryInfo::minReplicas);
         if (found.isEmpty() || found.get().set() || !minReplicasReported.begins(service)) {
             return Optional.empty();
         }

@@ -62,18 +62,25 @@ final class RedisDataLossDetector {
         // Losing half of the keys counts as data loss. Keys expire and clients write meanwhile, so the count is seldom
         // unchanged after a harmless restart, and seldom 0 after a loss.
         if (had > 0 && has <= had / 2) {
-            RedisDataLoss loss = new RedisDataLoss(service, after.primary(), now, had, has);
-            losses.put(service, loss);
-            return Optional.of(Event.error("primary_lost_data")
-                    .service(service)
-                    .backend(after.primary())
-                    .reason(loss.reason() + "; check its volume, and restore a backup"));
+            String reason = "the primary " + after.primary() + " restarted and lost data: it had " + had
+                    + " keys and has " + has + ", and the loss spreads to its replicas";
+            String remedy = "Check that server's volume and its 'appendonly' setting, and restore a backup.";
+            return Optional.of(add(new RedisDataLoss(service, after.primary(), now, "restart", reason, remedy)));
         }
         return Optional.of(Event.warn("primary_restarted")
                 .service(service)
                 .backend(after.primary())
                 .reason("the primary restarted without a failover: it had " + had + " keys and has " + has
                         + "; writes that were not on its disk are lost"));
+    }
+
+    /** Records the loss, and returns its event. Any thread may call it. */
+    Event add(RedisDataLoss loss) {
+        losses.put(loss.service(), loss);
+        return Event.error("primary_lost_data")
+                .service(loss.service())
+                .backend(loss.primary())
+                .reason(loss.reason() + ". " + loss.remedy());
     }
 
     private static Event notPersistent(ServiceName service, Endpoint primary) {

@@ -137,9 +137,9 @@ public final class NodeStateCollector {
         return Cause.ofService(
                 CauseKind.DATA_LOSS,
                 loss.service().value(),
-                loss.service() + " lost data in a restart",
+                loss.service() + " lost data in a " + loss.occasion(),
                 loss.reason(),
-                "Check that server's volume and its 'appendonly' setting, and restore a backup.",
+                loss.remedy(),
                 loss.at());
     }
 

@@ -27,7 +27,6 @@ public final class RedisConnection {
     static final String CLOSED = "the connection was closed";
 
     private final Vertx vertx;
-    private final SocketAddress server;
     private final Redis client;
     private io.vertx.redis.client.@Nullable RedisConnection connection;
     private @Nullable PubSubDemultiplexer subscription;
@@ -40,7 +39,6 @@ public final class RedisConnection {
     private RedisConnection(Vertx vertx, SocketAddress server, NetClientOptions options, int maxReplyBytes) {
         Context loop = vertx.getOrCreateContext();
         this.vertx = vertx;
-        this.server = server;
         this.client = ReplySizeLimitedClientFactory.create(
                 vertx,
                 server,
@@ -79,11 +77,6 @@ public final class RedisConnection {
     public void listen(Consumer<List<String>> message, Consumer<Throwable> ending) {
         messages = message;
         end = ending;
-    }
-
-    /** The IP address at which the server was reached. */
-    public String remoteAddress() {
-        return server.hostAddress();
     }
 
     /**

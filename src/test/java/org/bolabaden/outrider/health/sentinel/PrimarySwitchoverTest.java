@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import org.bolabaden.outrider.health.sentinel.decision.Failover;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 import org.junit.jupiter.api.Tag;
@@ -96,7 +97,7 @@ class PrimarySwitchoverTest {
     }
 
     @Test
-    void noAcknowledgedWriteIsLostWithTheRightsThatTheManualNames() throws Exception {
+    void noAcknowledgedWriteIsLostWithTheRightsThatTheManualNamesUnderEitherName() throws Exception {
         try (RedisFleet fleet = RedisFleet.in(directory).start();
                 FollowingStage following = followAs(
                         fleet, "+client|pause", "+client|unpause", "+client|kill", "+replicaof", "+config|rewrite")) {
@@ -108,7 +109,9 @@ class PrimarySwitchoverTest {
                     RedisProcess next = fleet.awaitOtherThan(old);
                     assertThat(next.ask("GET", "count")).isEqualTo(writer.last());
                     assertThat(Files.readString(old.file())).contains("replicaof 127.0.0.1 " + next.port());
+                    assertThat(following.lastProof()).endsWith("has become its replica");
                     fleet.awaitQuiet();
+                    fleet.redis().forEach(one -> one.ask("ACL", "SETUSER", "mover", "-replicaof", "+slaveof"));
                 }
             }
             assertThat(warnings(following)).isEmpty();
@@ -130,6 +133,59 @@ class PrimarySwitchoverTest {
 
             assertThat(writer.last()).isEqualTo(atThePause);
             assertThat(old.role()).isEqualTo("slave");
+        }
+    }
+
+    @Test
+    void aSuccessorThatLacksWritesGetsNoEarlyHandoverAndEveryNodeTellsTheLoss() throws IOException {
+        try (RedisFleet fleet = RedisFleet.in(directory).replicas(1).start();
+                FollowingStage one = FollowingStage.of(Files.createTempDirectory(directory, "one"), fleet);
+                FollowingStage two = FollowingStage.of(Files.createTempDirectory(directory, "two"), fleet)) {
+            RedisProcess old = fleet.primary();
+            List<FollowingStage> nodes = List.of(one, two);
+            nodes.forEach(node -> node.awaitOffered(old));
+            nodes.forEach(node -> node.awaitAllSentinels(fleet));
+            // The replica cannot log in again, and the Sentinels still take it.
+            fleet.redis().getLast().ask("CONFIG", "SET", "masterauth", "wrong", "masteruser", "nobody");
+            old.ask("CLIENT", "KILL", "TYPE", "replica");
+            old.ask("SET", "large", "x".repeat(50_000));
+
+            fleet.sentinels().getLast().ask("SENTINEL", "FAILOVER", fleet.master());
+
+            for (FollowingStage node : nodes) {
+                assertThat(node.awaitEvent("primary_lost_data").event().reason().orElseThrow())
+                        .containsPattern("writes are lost: .* 5\\d{4} bytes");
+                assertThat(node.lastProof()).contains("sentinels name");
+                assertThat(node.stage().dataLosses()).hasSize(1);
+                await().until(() -> node.stage()
+                        .statuses()
+                        .get(FollowingStage.SERVICE)
+                        .failovers()
+                        .getLast()
+                        .at(Failover.Kind.WRITES_LOST)
+                        .isPresent());
+            }
+        }
+    }
+
+    /** A heartbeat between the promotion and the demotion costs a full copy, so one in four moves may have one. */
+    @Test
+    @Tag("long")
+    void thePausedPrimarysHeartbeatSeldomCostsAFullCopyAndIsNoLostWrite() throws Exception {
+        try (RedisFleet fleet = RedisFleet.in(directory)
+                        .redis("repl-ping-replica-period 1")
+                        .start();
+                FollowingStage following = FollowingStage.of(directory, fleet)) {
+            int withCopies = 0;
+            for (int moves = 0; moves < 4; moves++) {
+                fleet.redis().forEach(one -> one.ask("CONFIG", "RESETSTAT"));
+                assertThat(move(following, fleet.primary(), false)).isEmpty();
+                fleet.awaitQuiet();
+                withCopies += fleet.primary().info("stats").get("sync_full").equals("0") ? 0 : 1;
+            }
+
+            assertThat(withCopies).isLessThanOrEqualTo(1);
+            assertThat(following.told("primary_lost_data")).isEmpty();
         }
     }
 
@@ -177,6 +233,7 @@ class PrimarySwitchoverTest {
 
             assertThat(old.info("clients")).doesNotContainEntry("blocked_clients", "0");
             assertThat(fleet.awaitOtherThan(old).ask("GET", "count")).isEqualTo("" + writer.acknowledged);
+            following.awaitEvent(UNSAFE);
             assertThat(warnings(following)).singleElement().asString().contains("+replicaof");
         }
     }

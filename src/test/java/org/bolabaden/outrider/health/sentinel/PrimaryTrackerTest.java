@@ -20,6 +20,7 @@ import org.bolabaden.outrider.health.sentinel.decision.SentinelObservationMessag
 import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
 import org.bolabaden.outrider.health.sentinel.replies.Epoch;
 import org.bolabaden.outrider.health.sentinel.replies.MinReplicas;
+import org.bolabaden.outrider.health.sentinel.replies.PrimaryInfo;
 import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelEvent;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
@@ -37,7 +38,7 @@ class PrimaryTrackerTest {
     private static final Map<Endpoint, BackendId> LISTED = Map.of(A, id(A), B, id(B));
     private static final List<Endpoint> PLACES =
             List.of(new Endpoint("node1", 26_379), new Endpoint("node2", 26_379), new Endpoint("node3", 26_379));
-    private static final Map<Endpoint, Optional<MinReplicas>> NOTHING = Map.of();
+    private static final Map<Endpoint, PrimaryInfo> NOTHING = Map.of();
 
     private final PrimaryTracker tracker = new PrimaryTracker(PrimaryStateFile.NONE);
     private final PrimaryWarnings warnings = new PrimaryWarnings();
@@ -262,7 +263,8 @@ class PrimaryTrackerTest {
     void minReplicasThatAreNotSetAreToldOnceAService() {
         follow(following("redis-main"));
         offered(A, 0);
-        Map<Endpoint, Optional<MinReplicas>> unset = Map.of(A, Optional.of(new MinReplicas(0, 10)));
+        Map<Endpoint, PrimaryInfo> unset =
+                Map.of(A, PrimaryInfo.NONE.withMinReplicas(Optional.of(new MinReplicas(0, 10))));
 
         assertThat(warnings.check(tracker.snapshot(), unset, now))
                 .extracting(Event::name)

@@ -181,7 +181,6 @@ class RedisConnectionTest {
             RedisConnection connection = open(server);
 
             assertThat(on(() -> connection.ask("PING")).text()).isEqualTo("OK");
-            assertThat(InetAddress.getByName(connection.remoteAddress())).isEqualTo(loopback);
         }
     }
 

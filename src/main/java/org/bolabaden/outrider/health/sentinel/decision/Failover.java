@@ -43,6 +43,8 @@ public record Failover(
         SESSIONS_CUT,
         /** A majority of the Sentinels names the new primary. */
         CONFIRMED,
+        /** The new primary lacks writes that the old one had. */
+        WRITES_LOST,
         /** The failover was given up. */
         ABANDONED
     }

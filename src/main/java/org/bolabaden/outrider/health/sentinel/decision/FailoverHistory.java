@@ -143,14 +143,8 @@ public record FailoverHistory(List<Failover> past, Optional<Failover> current) {
                         .at(offer.epoch())
                         .step(Kind.OFFERED, now, offer.reason());
             case FailoverDecision.Confirm confirm ->
-                lacks(Kind.CONFIRMED)
-                                && current.filter(failover ->
-                                                failover.at(Kind.OFFERED).isPresent()
-                                                        && failover.epoch()
-                                                                .filter(confirm.epoch()::equals)
-                                                                .isPresent())
-                                        .isPresent()
-                        ? step(Kind.CONFIRMED, now, confirm.reason())
+                lacks(Kind.CONFIRMED) && !lacks(Kind.OFFERED)
+                        ? at(confirm.epoch()).step(Kind.CONFIRMED, now, confirm.reason())
                         : this;
             case FailoverDecision.Keep _, FailoverDecision.Depose _ -> this;
         };

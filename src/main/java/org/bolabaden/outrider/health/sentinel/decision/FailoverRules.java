@@ -5,6 +5,7 @@ import java.util.Set;
 import org.bolabaden.outrider.health.sentinel.decision.FailoverInput.Named;
 import org.bolabaden.outrider.health.sentinel.decision.FailoverInput.Voted;
 import org.bolabaden.outrider.health.sentinel.replies.Epoch;
+import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
@@ -25,6 +26,10 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * enough that the present primary does not say master. If the present primary died before it could say that it follows,
  * it is enough that a majority has named another server for ten seconds.
  *
+ * <p>A primary may hand over before the Sentinels name its successor: it says that it follows a server, and that server
+ * says that it is a master with a replica. There is no second primary then. The epoch stays, so whatever the Sentinels
+ * name next is later.
+ *
  * <p>An operator who promotes a server by hand starts the epochs again: {@link ManualPromotionCheck} has the rule for
  * that.
  */
@@ -43,9 +48,28 @@ record FailoverRules(FailoverInput input, LastPrimaryDecision lastDecision, Set<
             return new FailoverDecision.Keep("no majority of the sentinels is reachable: "
                     + input.voters().size() + " of " + input.quorum().size());
         }
-        return byVotes()
+        FailoverDecision decision = byVotes()
                 .or(() -> input.named().map(this::byNames))
                 .orElseGet(() -> new FailoverDecision.Keep("no majority of the sentinels names the same primary"));
+        return decision instanceof FailoverDecision.Offer || decision instanceof FailoverDecision.Depose
+                ? decision
+                : lastDecision.primary().flatMap(this::handedOver).orElse(decision);
+    }
+
+    private Optional<FailoverDecision> handedOver(Endpoint present) {
+        return input.roles()
+                .fresh(present)
+                .map(role -> role instanceof RedisRole.Replica replica ? replica.of() : null)
+                .filter(next -> listed.contains(next) && !lastDecision.stale().containsKey(next))
+                .filter(next ->
+                        input.roles().fresh(next).map(RedisRole::replicas).orElse(0) > 0)
+                .filter(next -> !input.latest().after(lastDecision.epoch())
+                        || input.voters().stream().anyMatch(one -> one.reply().names(next)))
+                .map(next -> new FailoverDecision.Offer(
+                        next,
+                        lastDecision.epoch(),
+                        true,
+                        next + " says master; " + present + " has become its replica"));
     }
 
     private Optional<FailoverDecision> byVotes() {

@@ -2,6 +2,7 @@ package org.bolabaden.outrider.health.sentinel.decision;
 
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -12,8 +13,9 @@ import org.bolabaden.outrider.support.names.Endpoint;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stops the writes of a living primary while the Sentinels replace it. Left alone, it would acknowledge writes for ten
- * seconds after a replica's promotion, and then drop them. Immutable and pure; times count from any fixed moment.
+ * Stops the writes of a living primary while the Sentinels replace it, and hands over to the replica that they promote.
+ * Left alone, it would acknowledge writes for ten seconds after the promotion, and then drop them. Immutable and pure;
+ * times count from any fixed moment.
  *
  * <p>Each pause is short and renewed, so it ends by itself. Nothing ends it early before the old primary is a replica,
  * since another node or a person may have paused it too.
@@ -27,18 +29,24 @@ import org.jspecify.annotations.Nullable;
  */
 public record Handover(Endpoint old, Set<Endpoint> leaders, Duration began, Duration renewed, Phase phase) {
 
-    private static final Duration PAUSE = Duration.ofSeconds(1);
+    /** How long each pause lasts. */
+    public static final Duration PAUSE = Duration.ofSeconds(1);
+
     private static final Duration RENEWAL = Duration.ofMillis(200);
     private static final Duration MAX_BEFORE_PROMOTION = Duration.ofSeconds(3);
     // The leader asks the promoted replica for its role once a second.
     private static final Duration UNTIL_NOTICED = Duration.ofSeconds(2);
-    /** No failover has writes stopped, or sessions held, for longer than this. */
+    /** No failover has writes stopped for longer than this. */
     public static final Duration MAX = Duration.ofSeconds(5);
 
     public enum Phase {
         /** The old primary has not answered the request to pause. */
         ASKED,
         PAUSED,
+        /** The old primary has been asked to follow the promoted replica. */
+        FOLLOWING,
+        /** It follows the new primary. Its clients wait one more renewal, so that each proxy switches before they return. */
+        SWITCHED,
         /** The old primary refuses to pause, so the proxy has to cut its sessions. */
         REFUSED,
         /** The wait is over, and this failover gets no other. */
@@ -50,8 +58,13 @@ public record Handover(Endpoint old, Set<Endpoint> leaders, Duration began, Dura
 
         record Pause(Duration time) implements Command {}
 
-        /** Make it a replica, and cut its clients before they are let go. */
-        record Demote(Endpoint next) implements Command {}
+        /**
+         * Make it a replica of the next primary.
+         *
+         * @param last false while the failover can still come to nothing: the server then keeps data that the next one
+         *     lacks, and its clients stay paused. True cuts them.
+         */
+        record Demote(Endpoint next, boolean last) implements Command {}
     }
 
     /** The handover that goes on, if any does, and what to send now. */
@@ -70,25 +83,26 @@ public record Handover(Endpoint old, Set<Endpoint> leaders, Duration began, Dura
      * @param downAfter the Sentinels' shortest {@code down-after-milliseconds}
      */
     public static Step begin(SentinelPrimaryState state, Supplier<Duration> downAfter, Duration now) {
-        Optional<Endpoint> old = state.lastDecision().primary();
-        Set<Endpoint> leaders =
-                old.map(primary -> leadersReplacing(primary, state)).orElse(Set.of());
-        if (leaders.isEmpty() || state.offeredAt().isEmpty()) {
-            return Step.NONE;
-        }
-        return new Handover(old.orElseThrow(), leaders, now, now, Phase.ASKED)
-                .pausing(beforePromotion(downAfter.get()), now);
+        Set<Endpoint> leaders = leaders(state);
+        return leaders.isEmpty()
+                ? Step.NONE
+                : new Handover(state.offeredAt().orElseThrow(), leaders, now, now, Phase.ASKED)
+                        .pausing(Phase.ASKED, beforePromotion(downAfter.get()), now);
     }
 
-    private static Set<Endpoint> leadersReplacing(Endpoint primary, SentinelPrimaryState state) {
+    /** After a leader's death the Sentinels still name the primary that has handed over, and replace that one. */
+    private static Set<Endpoint> leaders(SentinelPrimaryState state) {
         Set<Endpoint> leaders = new HashSet<>();
-        state.heard().forEach((id, sentinel) -> {
+        LastPrimaryDecision decision = state.lastDecision();
+        for (Sentinel sentinel : state.input().voters()) {
             if (sentinel.reply().flags().contains(Flag.REPLACING)
-                    && sentinel.reply().names(primary)
-                    && state.quorum().members().contains(id)) {
+                    && state.offeredAt().isPresent()
+                    && sentinel.chosen().filter(decision::is).isEmpty()
+                    && (decision.is(sentinel.reply().address())
+                            || (decision.byVotes() && sentinel.attempt().isPresent()))) {
                 leaders.add(sentinel.address());
             }
-        });
+        }
         return leaders;
     }
 
@@ -100,22 +114,47 @@ public record Handover(Endpoint old, Set<Endpoint> leaders, Duration began, Dura
     public Step next(SentinelPrimaryState state, Duration downAfter, Duration now) {
         LastPrimaryDecision decision = state.lastDecision();
         Optional<Endpoint> next = decision.primary().filter(primary -> !primary.equals(old));
-        // Votes are not enough to drop a server's data: that failover can still come to nothing.
-        if (next.isPresent() && !decision.byVotes()) {
-            return new Step(
-                    Optional.empty(), next.filter(_ -> phase == Phase.PAUSED).map(Command.Demote::new));
+        boolean paused = phase == Phase.PAUSED || phase == Phase.FOLLOWING || phase == Phase.SWITCHED;
+        boolean due = now.minus(renewed).compareTo(RENEWAL) >= 0;
+        if (next.isPresent() && (!decision.byVotes() || (phase == Phase.SWITCHED && due))) {
+            boolean demotes = paused || (phase == Phase.OVER && state.input().saysMaster(old));
+            return new Step(Optional.empty(), next.filter(_ -> demotes).map(to -> new Command.Demote(to, true)));
         }
         if (phase == Phase.OVER) {
-            boolean another = !leaders.containsAll(leadersReplacing(old, state));
-            return decision.is(old) && !hasEnded(state) && !another ? Step.of(this, null) : Step.NONE;
+            return decision.is(old) && !hasEnded(state) && leaders.containsAll(leaders(state))
+                    ? Step.of(this, null)
+                    : Step.NONE;
         }
         Duration limit = limit(state, downAfter);
         if (now.minus(began).compareTo(limit) >= 0) {
             return Step.of(in(Phase.OVER), null);
         }
-        return phase == Phase.REFUSED || now.minus(renewed).compareTo(RENEWAL) < 0
-                ? Step.of(this, null)
-                : pausing(limit, now);
+        if (paused
+                && phase != Phase.SWITCHED
+                && next.isPresent()
+                && state.input().saysReplicaOf(old, next.get())) {
+            return pausing(Phase.SWITCHED, limit, now);
+        }
+        List<Endpoint> promoted = promoted(state);
+        if (phase == Phase.PAUSED && promoted.size() == 1 && isChosen(promoted.getFirst(), state)) {
+            return Step.of(in(Phase.FOLLOWING), new Command.Demote(promoted.getFirst(), false));
+        }
+        return due && phase != Phase.REFUSED ? pausing(phase, limit, now) : Step.of(this, null);
+    }
+
+    private List<Endpoint> promoted(SentinelPrimaryState state) {
+        return state.tracked().listed().keySet().stream()
+                .filter(server -> !server.equals(old) && state.input().saysMaster(server))
+                .toList();
+    }
+
+    /** Two leaders that choose different replicas, or one that has died, leave the choice to the majority. */
+    private boolean isChosen(Endpoint server, SentinelPrimaryState state) {
+        return state.input().voters().stream()
+                .filter(sentinel -> sentinel.reply().flags().contains(Flag.FAILOVER_IN_PROGRESS))
+                .flatMap(sentinel -> sentinel.chosen().stream())
+                .collect(Collectors.toSet())
+                .equals(Set.of(server));
     }
 
     /** Returns how long the writes may be stopped in all, which grows as the failover becomes certain. */
@@ -128,24 +167,23 @@ public record Handover(Endpoint old, Set<Endpoint> leaders, Duration began, Dura
         if (hasEnded(state)) {
             return Duration.ZERO;
         }
-        boolean promoted = state.tracked().listed().keySet().stream()
-                .anyMatch(server -> !server.equals(old) && input.saysMaster(server));
         Duration usual = beforePromotion(downAfter);
-        return promoted && usual.compareTo(UNTIL_NOTICED) < 0 ? UNTIL_NOTICED : usual;
+        return !promoted(state).isEmpty() && usual.compareTo(UNTIL_NOTICED) < 0 ? UNTIL_NOTICED : usual;
     }
 
     /** A leader that is not heard may still be at work. */
     private boolean hasEnded(SentinelPrimaryState state) {
         return state.heard().values().stream()
-                .filter(sentinel -> !sentinel.reply().flags().contains(Flag.FAILOVER_IN_PROGRESS))
+                .filter(sentinel -> !sentinel.reply().flags().contains(Flag.FAILOVER_IN_PROGRESS)
+                        || sentinel.chosen().equals(Optional.of(old)))
                 .map(Sentinel::address)
                 .collect(Collectors.toSet())
                 .containsAll(leaders);
     }
 
-    private Step pausing(Duration limit, Duration now) {
+    private Step pausing(Phase next, Duration limit, Duration now) {
         return Step.of(
-                new Handover(old, leaders, began, now, phase),
+                new Handover(old, leaders, began, now, next),
                 new Command.Pause(min(PAUSE, began.plus(limit).minus(now))));
     }
 
@@ -161,29 +199,26 @@ public record Handover(Endpoint old, Set<Endpoint> leaders, Duration began, Dura
     /** Returns what the proxy must do about the old primary while that is still offered. */
     public Optional<Precaution> hold() {
         return switch (phase) {
-            case ASKED, PAUSED -> Optional.of(Precaution.HOLD_NEW);
+            case ASKED, PAUSED, FOLLOWING, SWITCHED -> Optional.of(Precaution.HOLD_NEW);
             case REFUSED -> Optional.of(Precaution.HOLD_ALL);
             case OVER -> Optional.empty();
         };
     }
 
     /**
-     * Returns true while a new primary would refuse writes. The Sentinels give it its first replica a second after its
-     * promotion.
+     * Returns true while the primary would refuse writes, for it is a replica or lacks replicas. One whose connection
+     * has ended may be restarting, and has none then. A server that this node cannot ask is not held for long.
      *
-     * @param needed the {@code min-replicas-to-write} of its predecessor
+     * @param needed the {@code min-replicas-to-write} of the service, plus the replicas that lag
      */
-    public static boolean awaitsReplicas(SentinelPrimaryState state, int needed) {
-        Duration age =
-                Duration.between(state.lastDecision().since(), state.reports().at());
-        return needed > 0
-                && age.abs().compareTo(MAX) < 0
-                && state.lastDecision()
-                                .primary()
-                                .flatMap(state.reports().roles()::last)
-                                .orElse(null)
-                        instanceof RedisRole.Master(Optional<RedisRole.Offsets> offsets)
-                && offsets.filter(known -> known.acknowledged().size() < needed).isPresent();
+    public static boolean refusesWrites(SentinelPrimaryState state, int needed) {
+        LastRoleReplies roles = state.reports().roles();
+        return state.lastDecision()
+                .primary()
+                .filter(primary -> !roles.silent(primary, MAX))
+                .flatMap(roles::last)
+                .filter(role -> role instanceof RedisRole.Replica || role.replicas() < needed)
+                .isPresent();
     }
 
     private static Duration min(Duration one, Duration other) {

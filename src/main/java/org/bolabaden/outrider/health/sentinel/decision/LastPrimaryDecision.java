@@ -15,7 +15,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * @param epoch the latest epoch at which a decision was made
  * @param since when the primary was offered
  * @param byVotes true if no majority of the Sentinels names the primary at that epoch yet: it was chosen by their
- *     votes, or a server that they voted for gave way to it
+ *     votes, or its predecessor gave way to it
  * @param proof the evidence for the decision
  * @param stale the former primaries that have not been seen as replicas since, each with its last epoch. They lack the
  *     later writes.

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.health.sentinel.decision;
 
 /** What a proxy must do about one server of a service, beyond sending the sessions to the offered primary. */
 public enum Precaution {
-    /** The offered primary takes no writes for a moment, so new sessions should wait. */
+    /** The offered primary takes no writes, so new sessions should wait. */
     HOLD_NEW,
     /** The offered primary is being replaced, and only the proxy can stop its writes. */
     HOLD_ALL,

@@ -102,6 +102,11 @@ public record Sentinel(
                 tilt);
     }
 
+    /** Returns the replica that it chose in its last failover, unless it gave that up. */
+    Optional<Endpoint> chosen() {
+        return attempt.filter(last -> !last.given()).flatMap(Attempt::replica);
+    }
+
     /** Returns true if the Sentinel is in TILT mode, in which it distrusts its own clock. */
     boolean tilted(Instant now) {
         return tilt.isPresent() && tilt.get().plus(MAX_TILT).isAfter(now);

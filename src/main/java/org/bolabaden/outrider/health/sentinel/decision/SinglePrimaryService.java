@@ -26,7 +26,7 @@ public record SinglePrimaryService(
 
     /** Returns the service to watch, or empty if it has no primary. */
     public static Optional<SinglePrimaryService> of(Service service) {
-        return source(service)
+        return service.primary()
                 .map(source -> new SinglePrimaryService(service.name(), source, listed(service), ownHosts(service)));
     }
 
@@ -35,10 +35,6 @@ public record SinglePrimaryService(
                 .filter(Backend::local)
                 .map(backend -> backend.address().host())
                 .collect(Collectors.toUnmodifiableSet());
-    }
-
-    private static Optional<PrimaryDetectionMethod> source(Service service) {
-        return service.primary();
     }
 
     private static Map<Endpoint, BackendId> listed(Service service) {

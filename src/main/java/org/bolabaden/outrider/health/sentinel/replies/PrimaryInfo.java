@@ -45,15 +45,17 @@ public record PrimaryInfo(
 
     /** Returns true if writes fail with NOREPLICAS. A primary that counts its good replicas needs at least one. */
     public boolean lacksReplicas() {
-        int needed = Math.max(1, minReplicas.map(MinReplicas::toWrite).orElse(1));
-        return limits.goodReplicas().filter(good -> good < needed).isPresent();
+        return limits.goodReplicas()
+                .filter(good -> good < neededReplicas().orElse(1))
+                .isPresent();
     }
 
-    /** Returns how many replicas it needs to take a write; empty while it has not said. */
+    /** Returns how many replicas it needs to take a write; empty while it has not said. {@code INFO} is asked more often. */
     public Optional<Integer> neededReplicas() {
-        return minReplicas
-                .map(setting -> setting.set() ? setting.toWrite() : 0)
-                .or(() -> info.map(_ -> limits.goodReplicas().isPresent() ? 1 : 0));
+        Optional<Integer> set = minReplicas.map(setting -> setting.set() ? setting.toWrite() : 0);
+        return limits.goodReplicas().isPresent()
+                ? Optional.of(Math.max(1, set.orElse(1)))
+                : info.map(_ -> 0).or(() -> set);
     }
 
     /** Returns this info with another spelling of the replicas' addresses. */

@@ -11,6 +11,13 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * s.
  */
 public sealed interface RedisRole {
+    /** Returns how many synchronised replicas a primary is known to have. */
+    default int replicas() {
+        return this instanceof Master(Optional<Offsets> offsets) && offsets.isPresent()
+                ? offsets.get().acknowledged().size()
+                : 0;
+    }
+
     /**
      * The server is a primary and takes writes.
      *

@@ -163,13 +163,13 @@ public final class ReplyParser {
                 new RedisRole.Master(Optional.of(new RedisRole.Offsets(Long.parseLong(words.get(1)), acknowledged))));
     }
 
-    /** Returns how many replicas a response to {@code ROLE} lists. */
-    public static int replicas(Reply reply) {
-        return reply instanceof Reply.Several(List<Reply> parts)
-                        && !parts.isEmpty()
-                        && parts.getLast() instanceof Reply.Several(List<Reply> replicas)
-                ? replicas.size()
-                : 0;
+    /** Returns the offset up to which a promoted server has its former primary's data, from {@code INFO replication}. */
+    public static long offsetAtPromotion(String info) {
+        return RedisInfoReply.field(info, "second_repl_offset")
+                        .filter(ReplyParser::isNumber)
+                        .map(Long::parseLong)
+                        .orElse(1L)
+                - 1;
     }
 
     /** Returns the replication offset in a response to {@code ROLE}; empty for a replica that is not connected. */

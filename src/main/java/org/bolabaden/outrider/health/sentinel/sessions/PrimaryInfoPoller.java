@@ -55,8 +55,14 @@ final class PrimaryInfoPoller {
     private void askForSettings() {
         connection
                 .ask(RESPONSE_TIMEOUT, "CONFIG", "GET", "min-replicas-*")
-                .onSuccess(reply ->
-                        listener.accept(before -> before.withMinReplicas(ReplyParser.minReplicas(reply.words()))));
+                .map(reply -> ReplyParser.minReplicas(reply.words()))
+                .onSuccess(setting -> {
+                    // Sessions are held by this number, and INFO shows only whether it is 0.
+                    if (setting.filter(known -> known.toWrite() > 1).isPresent()) {
+                        settingsDue = Deadline.after(INFO_EVERY);
+                    }
+                    listener.accept(before -> before.withMinReplicas(setting));
+                });
         connection
                 .ask(RESPONSE_TIMEOUT, "CONFIG", "GET", "save")
                 .onSuccess(reply -> listener.accept(before -> before.withSnapshots(snapshots(reply))));

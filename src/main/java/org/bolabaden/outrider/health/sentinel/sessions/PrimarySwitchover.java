@@ -4,19 +4,17 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
-import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.health.sentinel.decision.Handover;
 import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
 import org.bolabaden.outrider.health.sentinel.replies.ReplyParser;
 import org.bolabaden.outrider.support.names.Endpoint;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.redis.ConnectionError;
 import org.bolabaden.outrider.support.redis.Reply;
 import org.bolabaden.outrider.support.time.Deadline;
@@ -28,14 +26,15 @@ import org.bolabaden.outrider.support.time.Deadline;
  * <ol>
  *   <li>every other server that answers is a connected replica, for the sentinels may choose any of them;
  *   <li>the primary holds writes back ({@code CLIENT PAUSE WRITE}), and the replicas reach its offset;
- *   <li>the sentinels fail over, and the new primary is proven as usual;
- *   <li>the old one is made its replica, and its clients are cut: what was held back fails unanswered.
+ *   <li>the sentinels fail over, and the {@link Handover} goes as for any other failover.
  * </ol>
  *
- * <p>A primary that cannot be paused is moved without the pause, with a warning. Blocks; one
- * instance for one move.
+ * <p>A primary that cannot be paused is moved without the pause, with a warning. Blocks.
+ *
+ * @param replaced says whether the Sentinels name another primary, which is offered
+ * @param unsafe is told why writes may be lost
  */
-public final class PrimarySwitchover {
+public record PrimarySwitchover(OldPrimary old, BooleanSupplier replaced, Consumer<String> unsafe) {
     // How long to wait for all replicas to connect. A restarted former primary reports the role master for ten seconds,
     // and must then synchronise.
     private static final Duration MAX_CONNECTING = Duration.ofSeconds(20);
@@ -45,38 +44,7 @@ public final class PrimarySwitchover {
     // The pause of writes is renewed at each poll, so that it ends soon if this process dies.
     private static final Duration PAUSE = Duration.ofSeconds(5);
     private static final Duration MAX_REQUEST = Duration.ofSeconds(5);
-    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
-
-    private final SentinelConnector connector;
-    private final SinglePrimaryService service;
-    private final Endpoint old;
-    private final OldPrimary commands;
-    private final Supplier<Optional<Endpoint>> offered;
-    private final EventSink events;
-    private final Consumer<String> unsafe;
-    private boolean paused;
-
-    /**
-     * Prepares one move of a primary.
-     *
-     * @param offered supplies the address of the primary that is proven now
-     */
-    public PrimarySwitchover(
-            SentinelConnector connector,
-            SinglePrimaryService service,
-            Endpoint old,
-            Supplier<Optional<Endpoint>> offered,
-            EventSink events,
-            Consumer<String> unsafe) {
-        this.unsafe = unsafe;
-        this.connector = connector;
-        this.service = service;
-        this.old = old;
-        this.commands = new OldPrimary(connector, service, old);
-        this.offered = offered;
-        this.events = events;
-    }
 
     /** A server did not answer, or refused; or the move cannot go on. */
     private static final class Failed extends Exception {
@@ -94,66 +62,55 @@ public final class PrimarySwitchover {
      * @return why the move failed; empty if another primary is proven
      */
     public Optional<String> run(boolean forced) throws InterruptedException {
-        try {
-            holdWrites(forced);
-            failOver();
-            demote(awaitNext());
-            return Optional.empty();
-        } catch (Failed failed) {
-            return Optional.of(String.valueOf(failed.getMessage()));
-        } finally {
-            if (paused) {
-                // If this command fails, the pause runs out by itself.
-                tryAwait(commands.resume());
-            }
-        }
-    }
-
-    private void holdWrites(boolean forced) throws Failed, InterruptedException {
         List<Endpoint> replicas = new ArrayList<>();
-        for (Endpoint server : service.listed().keySet()) {
+        for (Endpoint server : old.service().listed().keySet()) {
             // A server that does not answer is skipped: it could not be proven to be the primary either.
-            if (!server.equals(old) && role(server).isPresent()) {
+            if (!server.equals(old.address()) && role(server).isPresent()) {
                 replicas.add(server);
             }
         }
-        Optional<Endpoint> behind = awaitOffset(replicas, 0, forced ? Duration.ZERO : MAX_CONNECTING);
-        if (behind.isEmpty() || forced) {
-            OptionalLong offset = pause();
-            if (offset.isEmpty()) {
-                return;
+        boolean paused = false;
+        try {
+            Optional<Endpoint> behind = awaitOffset(replicas, 0, forced ? Duration.ZERO : MAX_CONNECTING);
+            paused = (behind.isEmpty() || forced) && pause();
+            behind = paused ? awaitOffset(replicas, written(), MAX_CATCHING_UP) : behind;
+            if (behind.isPresent()) {
+                refuseUnless(forced, behind.get() + " does not have all writes of the primary " + old.address());
             }
-            behind = awaitOffset(replicas, offset.getAsLong(), MAX_CATCHING_UP);
-        }
-        if (behind.isPresent()) {
-            String why = behind.get() + " does not have all writes of the primary " + old;
-            if (!forced) {
-                throw new Failed(why + ", and the sentinels of " + service.service()
-                        + " might promote it: wait until it has caught up, or stop it; a forced drain moves"
-                        + " the primary anyway");
+            failOver(paused);
+            return Optional.empty();
+        } catch (Failed failed) {
+            if (paused) {
+                // If this command fails, the pause runs out by itself.
+                tryAwait(old.ask(old.address(), "CLIENT", "UNPAUSE"));
             }
-            warn(why + "; the primary is switched anyway, because the drain was forced");
+            return Optional.of(String.valueOf(failed.getMessage()));
         }
     }
 
-    /** Pauses writes and returns the primary's offset, or empty if the primary cannot be paused. */
-    private OptionalLong pause() throws Failed, InterruptedException {
+    private void refuseUnless(boolean forced, String why) throws Failed {
+        if (!forced) {
+            throw new Failed(why + ", and the sentinels of " + old.service().service()
+                    + " might promote it: wait until it has caught up, or stop it; a forced drain moves"
+                    + " the primary anyway");
+        }
+        warn(why + "; the primary is switched anyway, because the drain was forced");
+    }
+
+    private boolean pause() throws InterruptedException {
         try {
-            await(commands.pause(PAUSE));
+            await(old.pause(PAUSE));
+            return true;
         } catch (Failed refused) {
             warn("CLIENT PAUSE WRITE: " + refused.getMessage() + "; it needs Redis 6.2, and a user with +client|pause");
-            return OptionalLong.empty();
+            return false;
         }
-        paused = true;
-        OptionalLong offset = role(old).map(PrimarySwitchover::offset).orElse(OptionalLong.empty());
-        if (offset.isEmpty()) {
-            throw new Failed("the primary " + old + " does not report its replication offset: try again");
-        }
-        return offset;
     }
 
-    private static OptionalLong offset(Reply role) {
-        return ReplyParser.offset(role.words());
+    private long written() throws Failed, InterruptedException {
+        return ReplyParser.offset(role(old.address()).orElse(List.of()))
+                .orElseThrow(() -> new Failed(
+                        "the primary " + old.address() + " does not report its replication offset: try again"));
     }
 
     /** Waits for the replicas, and returns the first one that is not connected and at this offset in time. */
@@ -165,82 +122,45 @@ public final class PrimarySwitchover {
                 if (deadline.hasPassed()) {
                     return Optional.of(replica);
                 }
-                rest();
+                Thread.sleep(POLL_INTERVAL);
             }
         }
         return Optional.empty();
     }
 
     private boolean hasReached(Endpoint replica, long offset) throws InterruptedException {
-        return role(replica)
-                .filter(role -> ReplyParser.role(role.words()).orElse(null) instanceof RedisRole.Replica)
-                .filter(role -> offset(role).orElse(-1) >= offset)
-                .isPresent();
+        List<String> role = role(replica).orElse(List.of());
+        return ReplyParser.role(role).orElse(null) instanceof RedisRole.Replica
+                && ReplyParser.offset(role).orElse(-1) >= offset;
     }
 
-    private void failOver() throws Failed, InterruptedException {
-        renewPause();
+    private void failOver(boolean paused) throws Failed, InterruptedException {
+        ServiceName service = old.service().service();
         try {
-            await(connector.failover(service.service()));
+            await(old.connector().failover(service));
         } catch (Failed refused) {
-            throw new Failed("SENTINEL FAILOVER of " + service.service() + ": " + refused.getMessage());
+            throw new Failed("SENTINEL FAILOVER of " + service + ": " + refused.getMessage());
         }
-    }
-
-    private Endpoint awaitNext() throws Failed, InterruptedException {
         Deadline deadline = Deadline.after(MAX_FAILOVER);
-        while (!deadline.hasPassed()) {
-            Optional<Endpoint> next = offered.get().filter(primary -> !primary.equals(old));
-            if (next.isPresent()) {
-                return next.get();
+        while (!replaced.getAsBoolean()) {
+            if (deadline.hasPassed()) {
+                throw new Failed("its sentinels have begun a failover of " + service
+                        + ", and no new primary is confirmed after " + MAX_FAILOVER.toSeconds()
+                        + " s: look at 'outrider failovers'");
             }
-            rest();
-        }
-        throw new Failed("its sentinels have begun a failover of " + service.service()
-                + ", and no new primary is confirmed after " + MAX_FAILOVER.toSeconds()
-                + " s: look at 'outrider failovers'");
-    }
-
-    /**
-     * Makes the old primary a replica and cuts its clients. The Sentinels skip both once it follows the new primary.
-     */
-    private void demote(Endpoint next) throws InterruptedException {
-        if (!paused) {
-            return;
-        }
-        // The demotion ends the pause if that is safe.
-        paused = false;
-        tryAwait(commands.demote(next).whenComplete((_, failed) -> {
-            if (failed != null) {
-                warn(commands.notDemoted(failed));
+            if (paused) {
+                tryAwait(old.pauseIfMaster(PAUSE));
             }
-        }));
-    }
-
-    private void rest() throws InterruptedException {
-        Thread.sleep(POLL_INTERVAL);
-        renewPause();
-    }
-
-    private void renewPause() throws InterruptedException {
-        if (paused) {
-            tryAwait(commands.pause(PAUSE));
+            Thread.sleep(POLL_INTERVAL);
         }
     }
 
     private void warn(String why) {
-        String warning = "acknowledged writes may be lost: " + why;
-        unsafe.accept(warning);
-        events.emit(Event.warn("primary_move_unsafe")
-                .service(service.service().value())
-                .backend(old)
-                .reason(warning));
+        unsafe.accept("acknowledged writes may be lost: " + why);
     }
 
-    private Optional<Reply> role(Endpoint server) throws InterruptedException {
-        return tryAwait(connector.use(
-                RolePollingSessions.target(service.source(), server).orElseThrow(),
-                connection -> connection.ask(RESPONSE_TIMEOUT, "ROLE")));
+    private Optional<List<String>> role(Endpoint server) throws InterruptedException {
+        return tryAwait(old.ask(server, "ROLE")).map(Reply::words);
     }
 
     private static <T> Optional<T> tryAwait(CompletionStage<T> response) throws InterruptedException {

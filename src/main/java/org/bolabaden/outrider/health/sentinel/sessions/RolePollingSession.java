@@ -57,8 +57,8 @@ final class RolePollingSession {
     private long timer = -1;
     private int generation;
     private Deadline steadyFrom = Deadline.now();
-    private boolean replica;
-    private int replicas;
+    private @Nullable RedisRole lastRole;
+    private Instant lastAsked = Instant.EPOCH;
     private Deadline infoDue = Deadline.now();
     private boolean closed;
     private @Nullable PrimaryInfoPoller infoPoller;
@@ -128,7 +128,7 @@ final class RolePollingSession {
         }
         int attempt = generation;
         Instant asked = clock.instant();
-        if (replica && !urgent && infoDue.hasPassed()) {
+        if (lastRole instanceof RedisRole.Replica && !urgent && infoDue.hasPassed()) {
             askForInfo(current, attempt, asked);
             return;
         }
@@ -166,7 +166,6 @@ final class RolePollingSession {
     }
 
     private void answered(int attempt, Reply reply, Instant asked) {
-        replicas = ReplyParser.replicas(reply);
         Optional<RedisRole> role = ReplyParser.role(reply);
         // A replica whose primary has no address still counts as a valid reply.
         if (role.isEmpty() && reply.words().indexOf("slave") != 0) {
@@ -177,7 +176,8 @@ final class RolePollingSession {
     }
 
     private void heard(Optional<RedisRole> role, Instant asked) {
-        replica = role.filter(RedisRole.Replica.class::isInstance).isPresent();
+        lastRole = role.orElse(null);
+        lastAsked = asked;
         // Only a connection that lasted resets the backoff; else a server that answers and hangs up is redialled
         // without a pause.
         if (steadyFrom.hasPassed()) {
@@ -185,6 +185,7 @@ final class RolePollingSession {
         }
         role.ifPresent(reported -> listener.answered(this, reported, asked));
         pollInfo();
+        int replicas = role.map(RedisRole::replicas).orElse(0);
         wake(urgent ? URGENT : watchedClosely ? closePause(replicas, untilShared(OFFERED)) : untilShared(CALM));
     }
 
@@ -222,6 +223,10 @@ final class RolePollingSession {
             return;
         }
         boolean reached = connection != null || why instanceof RedisProtocolException;
+        if (lastRole instanceof RedisRole.Master) {
+            // It may be restarting, so its last answer no longer tells its replicas.
+            listener.answered(this, new RedisRole.Master(), lastAsked);
+        }
         hangUp();
         listener.down(this, ConnectionError.why(why));
         if (reached && listener.givesUp(this, why)) {
@@ -255,7 +260,7 @@ final class RolePollingSession {
         RedisConnection current = connection;
         connection = null;
         infoPoller = null;
-        replica = false;
+        lastRole = null;
         if (current != null) {
             current.close();
         }

@@ -20,13 +20,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.LocalInterfaceAddresses;
 import org.bolabaden.outrider.config.registry.OutboundAddressPolicy;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.decision.SentinelObservationMessage;
 import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
-import org.bolabaden.outrider.health.sentinel.replies.MinReplicas;
 import org.bolabaden.outrider.health.sentinel.replies.PrimaryInfo;
 import org.bolabaden.outrider.support.internals.VertxLoops;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -139,26 +137,26 @@ public class SentinelConnector implements InboundConnector {
     }
 
     /**
-     * Runs the action on a new connection to the server, and closes it. Up to two addresses of a host name are tried.
+     * Runs the action on the connection by which the server is asked for its role. Without one it opens a new one, at up
+     * to two addresses of a host name, and closes that afterwards.
      */
-    <T> CompletionStage<T> use(ConnectionTarget target, Function<RedisConnection, Future<T>> what) {
-        return onLoop(all -> all.connector()
-                .connect(target, 0, CONNECTING)
-                .recover(failed -> all.connector().connect(target, 1, CONNECTING))
-                .compose(connection -> what.apply(connection).onComplete(done -> connection.close())));
-    }
-
-    /** Runs the action on the connection by which the server is asked for its role, or on a new one if there is none. */
-    <T> CompletionStage<T> usePolled(ConnectionTarget target, Function<RedisConnection, Future<T>> what) {
+    <T> CompletionStage<T> usePolled(
+            SinglePrimaryService service, Endpoint server, Function<RedisConnection, Future<T>> what) {
+        ConnectionTarget target =
+                RolePollingSessions.target(service.source(), server).orElseThrow();
         return onLoop(all -> all.roles()
                 .connection(target)
                 .map(what)
-                .orElseGet(() -> Future.fromCompletionStage(use(target, what))));
+                .orElseGet(() -> all.connector()
+                        .connect(target, 0, CONNECTING)
+                        .recover(failed -> all.connector().connect(target, 1, CONNECTING))
+                        .compose(connection -> what.apply(connection).onComplete(done -> connection.close()))));
     }
 
-    /** Returns the address of that primary as the Sentinels spell it, which is the one that their replicas reach. */
-    CompletionStage<Endpoint> announced(ServiceName service, Endpoint primary) {
-        return onLoop(all -> all.sentinels().announced(service, primary));
+    /** Returns the address of that server as the Sentinels spell it, which their replicas reach. For the event loop. */
+    Endpoint announced(Endpoint server) {
+        Sessions all = sessions;
+        return all == null ? server : all.sentinels().announced(server);
     }
 
     private <T> CompletionStage<T> onLoop(Function<Sessions, Future<T>> work) {
@@ -182,13 +180,6 @@ public class SentinelConnector implements InboundConnector {
     /** Returns the state of the connection to each Redis server. */
     public List<RedisConnectionStatus> servers() {
         return Optional.ofNullable(sessions).map(all -> all.roles().statuses()).orElse(List.of());
-    }
-
-    /** Returns how many replicas each offered primary needs to take a write; empty for a primary that does not say. */
-    public Map<Endpoint, Optional<MinReplicas>> minReplicas() {
-        return infos().entrySet().stream()
-                .collect(Collectors.toMap(
-                        Map.Entry::getKey, entry -> entry.getValue().minReplicas()));
     }
 
     /** What the offered primaries have said about themselves, by address. */
@@ -221,11 +212,6 @@ public class SentinelConnector implements InboundConnector {
         return Optional.ofNullable(sessions)
                 .map(all -> all.roles().unpromotable())
                 .orElse(Set.of());
-    }
-
-    /** Returns how many observations were dropped since the start because the buffer was full. */
-    public long dropped() {
-        return buffer.refused();
     }
 
     /** Closes all connections to Sentinels and Redis servers. */

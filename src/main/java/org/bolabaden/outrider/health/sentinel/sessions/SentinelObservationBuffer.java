@@ -4,7 +4,6 @@ import io.smallrye.mutiny.operators.multi.processors.UnicastProcessor;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Flow;
-import java.util.concurrent.atomic.AtomicLong;
 import org.bolabaden.outrider.health.sentinel.decision.SentinelObservationMessage;
 import org.eclipse.microprofile.reactive.messaging.Message;
 
@@ -16,7 +15,6 @@ import org.eclipse.microprofile.reactive.messaging.Message;
 final class SentinelObservationBuffer implements Flow.Publisher<Message<SentinelObservationMessage>> {
     private final BlockingQueue<Message<SentinelObservationMessage>> waiting;
     private final UnicastProcessor<Message<SentinelObservationMessage>> channel;
-    private final AtomicLong refused = new AtomicLong();
 
     SentinelObservationBuffer(int capacity) {
         waiting = new ArrayBlockingQueue<>(capacity);
@@ -26,16 +24,10 @@ final class SentinelObservationBuffer implements Flow.Publisher<Message<Sentinel
     /** Adds the observation, or returns false if the buffer is full. */
     boolean offer(SentinelObservationMessage message) {
         if (waiting.remainingCapacity() == 0) {
-            refused.incrementAndGet();
             return false;
         }
         channel.onNext(Message.of(message));
         return true;
-    }
-
-    /** Returns how many observations were refused since the start. */
-    long refused() {
-        return refused.get();
     }
 
     @Override

@@ -37,14 +37,6 @@ final class SentinelObservationSequencer {
         this.out = out;
     }
 
-    /**
-     * Returns the id of the Sentinel whose view was passed to the service's tracker; empty if none was, or if the
-     * connection was lost since.
-     */
-    Optional<SentinelId> shown() {
-        return shown;
-    }
-
     /** Passes on the Sentinel's view. Returns false if the buffer is full; the Sentinel must then be asked again. */
     boolean viewed(Instant at, SentinelId id, SentinelMasterReply reply, Map<SentinelId, Endpoint> others) {
         if (shown.filter(other -> !other.equals(id)).isPresent()) {

@@ -255,12 +255,15 @@ final class SentinelSession {
         });
     }
 
-    /** Sends a subcommand of {@code SENTINEL} about a master. Fails if the Sentinel is not connected or refuses. */
-    Future<Reply> send(String subcommand, String master) {
+    /** Has the Sentinel begin a failover. Fails if it is not connected or refuses. */
+    Future<Void> failOver(String master) {
         RedisConnection connection = requests;
         return connection == null || id == null
                 ? Future.failedFuture("sentinel " + target.address() + " is not connected")
-                : connection.ask(RESPONSE_TIMEOUT, "SENTINEL", subcommand, master);
+                : connection
+                        .ask(RESPONSE_TIMEOUT, "SENTINEL", "FAILOVER", master)
+                        .onSuccess(_ -> ask())
+                        .mapEmpty();
     }
 
     /** Asks about every master now, or once more when the responses to the requests under way are in. */

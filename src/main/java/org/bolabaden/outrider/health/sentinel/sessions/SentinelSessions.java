@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.PrimaryDetectionMethod;
@@ -21,7 +20,6 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.decision.SentinelObservationMessage;
 import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
 import org.bolabaden.outrider.health.sentinel.decision.TrackedService;
-import org.bolabaden.outrider.health.sentinel.replies.ReplyParser;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelEvent;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply;
@@ -49,6 +47,7 @@ final class SentinelSessions {
     private final InstantSource clock;
     private final EventSink events;
     private final Map<ConnectionTarget, SentinelEntry> entries = new HashMap<>();
+    private final Map<Endpoint, Endpoint> spellings = new HashMap<>();
     private Map<ServiceName, TrackedService> followed = Map.of();
     private Map<ServiceName, SentinelSettings> settings = Map.of();
     private Set<ServiceName> urgent = Set.of();
@@ -237,6 +236,7 @@ final class SentinelSessions {
             // This Sentinel's list of other Sentinels has changed, so work out again which ones to connect to.
             connector.vertx().runOnContext(later -> arrange());
         }
+        noteSpelling(reply.address(), tracked);
         return sequencer.viewed(clock.instant(), id.get(), tracked.canonical(reply, resolver), known);
     }
 
@@ -300,6 +300,9 @@ final class SentinelSessions {
                 .ifPresent(entry -> entry.sequencers.forEach((service, sequencer) -> {
                     TrackedService tracked = followed.get(service);
                     if (tracked != null && !entry.silent.containsKey(service) && tracked.concerns(event)) {
+                        if (event instanceof SentinelEvent.SelectedReplica chosen) {
+                            noteSpelling(chosen.replica(), tracked);
+                        }
                         sequencer.heard(clock.instant(), id.get(), tracked.canonical(event, resolver));
                     }
                 }));
@@ -372,36 +375,28 @@ final class SentinelSessions {
      * Asks the Sentinels in turn to fail over the service's master until one does; else fails with the last refusal.
      */
     Future<Void> failover(ServiceName service) {
-        return inTurn(
-                service,
-                (session, tracked) -> session.send("FAILOVER", tracked.master()).mapEmpty());
-    }
-
-    /** Asks the Sentinels in turn until one names that primary, and returns its spelling of the address. */
-    Future<Endpoint> announced(ServiceName service, Endpoint primary) {
-        return inTurn(
-                service,
-                (session, tracked) -> session.send("GET-MASTER-ADDR-BY-NAME", tracked.master())
-                        .compose(reply -> ReplyParser.address(reply.words())
-                                .filter(named -> resolver.canonical(
-                                                named, tracked.listed().keySet())
-                                        .equals(primary))
-                                .map(Future::succeededFuture)
-                                .orElseGet(() -> Future.failedFuture("no sentinel names " + primary))));
-    }
-
-    private <T> Future<T> inTurn(ServiceName service, BiFunction<SentinelSession, TrackedService, Future<T>> request) {
         TrackedService tracked = followed.get(service);
         if (tracked == null) {
             return Future.failedFuture("no sentinels are configured for " + service);
         }
-        Future<T> done = Future.failedFuture("no sentinel of " + service + " is connected");
+        Future<Void> done = Future.failedFuture("no sentinel of " + service + " is connected");
         for (SentinelEntry entry : entries.values()) {
             if (entry.up && entry.sequencers.containsKey(service)) {
-                done = done.recover(refused -> request.apply(entry.session, tracked));
+                done = done.recover(refused -> entry.session.failOver(tracked.master()));
             }
         }
         return done;
+    }
+
+    Endpoint announced(Endpoint server) {
+        return spellings.getOrDefault(server, server);
+    }
+
+    private void noteSpelling(Endpoint announced, TrackedService tracked) {
+        Endpoint listed = resolver.canonical(announced, tracked.listed().keySet());
+        if (tracked.listed().containsKey(listed)) {
+            spellings.put(listed, announced);
+        }
     }
 
     /** Returns the state of the connection to each Sentinel. Any thread may call it. */

@@ -78,7 +78,7 @@ public final class PrimaryJson {
      * One step of a failover.
      *
      * @param step {@code sdown}, {@code odown}, {@code elected}, {@code selected}, {@code promoted}, {@code offered},
-     *     {@code applied}, {@code sessions_cut}, {@code confirmed} or {@code abandoned}
+     *     {@code applied}, {@code sessions_cut}, {@code confirmed}, {@code writes_lost} or {@code abandoned}
      * @param afterMs milliseconds since the first step
      */
     public record Step(String step, Instant at, long afterMs, String detail) {}

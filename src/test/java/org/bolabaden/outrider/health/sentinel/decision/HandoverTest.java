@@ -9,8 +9,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.bolabaden.outrider.health.sentinel.replies.Epoch;
 import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply.Flag;
+import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Test;
 
 /** The Sentinels have {@code down-after-milliseconds 2000}, and something is heard every 25 ms. */
@@ -67,19 +69,100 @@ class HandoverTest {
         scene.names(2, NEW, 2).names(3, NEW, 2);
         run(1_000);
 
-        assertThat(demotions).containsExactly(new Handover.Command.Demote(NEW));
+        assertThat(demotions).containsExactly(new Handover.Command.Demote(NEW, true));
         assertThat(handover).isEmpty();
     }
 
+    private void promote(int leader, int epoch, Endpoint replica) {
+        replace(leader);
+        scene.tries(leader, epoch).selects(leader, replica);
+        run(100);
+        scene.master(replica);
+        run(25);
+    }
+
+    private void handOver() {
+        promote(1, 2, NEW);
+        scene.replica(OLD, NEW).answers(NEW, primaryWith(List.of(7L)), scene.now());
+    }
+
     @Test
-    void votesAloneDemoteNobodyAndPauseForABoundedTime() {
+    void thePrimaryFollowsTheSelectedReplicaAtOnceAndItsClientsAreCutAfterTheSwitch() {
+        handOver();
+        assertThat(scene.offered()).contains(NEW);
+        run(100);
+        assertThat(demotions).containsExactly(new Handover.Command.Demote(NEW, false));
+
+        run(200);
+        assertThat(demotions).hasSize(2).endsWith(new Handover.Command.Demote(NEW, true));
+        assertThat(handover).as("the leader still waits for this promotion").isEmpty();
+
+        scene.all(NEW, 2);
+        assertThat(scene.follower().history().all()).singleElement().satisfies(failover -> {
+            assertThat(failover.at(Failover.Kind.CONFIRMED)).isPresent();
+            assertThat(failover.epoch()).contains(new Epoch(2));
+        });
+    }
+
+    @Test
+    void aSuccessorIsOfferedOnlyOnBothFacts() {
+        promote(1, 2, NEW);
+        assertThat(scene.answers(NEW, primaryWith(List.of(7L)), scene.now()).offered())
+                .contains(OLD);
+        assertThat(scene.answers(NEW, primaryWith(List.of()), scene.now())
+                        .replica(OLD, NEW)
+                        .offered())
+                .contains(OLD);
+        scene.names(3, OTHER, 2);
+        assertThat(scene.answers(NEW, primaryWith(List.of(7L)), scene.now()).offered())
+                .contains(OLD);
+    }
+
+    @Test
+    void afterItsLeadersDeathTheSuccessorHandsOverToTheSentinelsNextChoice() {
+        handOver();
+        scene.loses(1);
+        run(5_000);
+        assertThat(scene.offered()).contains(NEW);
+        demotions.clear();
+
+        promote(2, 2, OTHER);
+
+        assertThat(handover.orElseThrow().old()).isEqualTo(NEW);
+        assertThat(pausedUntil).isGreaterThan(now);
+        assertThat(demotions).containsExactly(new Handover.Command.Demote(OTHER, false));
+    }
+
+    @Test
+    void nobodyIsDemotedForADeadLeadersChoiceOrWhileTwoLeadersDisagree() {
+        replace(2);
+        scene.tries(2, 2).selects(2, OTHER);
+        promote(1, 2, NEW);
+        scene.loses(1).loses(2);
+        run(5_000);
+
+        assertThat(demotions).isEmpty();
+    }
+
+    @Test
+    void votesAloneDropNoDataAndPauseForABoundedTime() {
         replace(1);
         run(200);
         scene.votedFor(NEW, 2);
         run(60_000);
 
-        assertThat(demotions).isEmpty();
+        assertThat(demotions).containsExactly(new Handover.Command.Demote(NEW, false));
         assertThat(pausedUntil).isEqualTo(Handover.MAX);
+    }
+
+    @Test
+    void aPrimaryThatIsReplacedAfterTheWaitIsStillComparedAndDemoted() {
+        replace(1);
+        run(10_000);
+        scene.master(NEW).names(2, NEW, 2).names(3, NEW, 2);
+        run(100);
+
+        assertThat(demotions).containsExactly(new Handover.Command.Demote(NEW, true));
     }
 
     @Test
@@ -145,15 +228,17 @@ class HandoverTest {
     }
 
     @Test
-    void aNewPrimaryIsWaitedForUntilItHasItsReplicaButNotForLong() {
-        scene.answers(NEW, primaryWith(List.of()), scene.now()).all(NEW, 2);
-        assertThat(Handover.awaitsReplicas(scene.follower(), 0)).isFalse();
-        assertThat(Handover.awaitsReplicas(scene.follower(), 1)).isTrue();
+    void newSessionsWaitForAsLongAsThePrimaryIsSeenToRefuseWrites() {
+        scene.after(60).answers(OLD, primaryWith(List.of()), scene.now());
+        assertThat(Handover.refusesWrites(scene.follower(), 0)).isFalse();
+        assertThat(Handover.refusesWrites(scene.follower(), 1)).isTrue();
 
-        scene.answers(NEW, primaryWith(List.of(7L)), scene.now());
-        assertThat(Handover.awaitsReplicas(scene.follower(), 1)).isFalse();
-        assertThat(Handover.awaitsReplicas(scene.follower(), 2)).isTrue();
-        assertThat(Handover.awaitsReplicas(scene.after(6).follower(), 2)).isFalse();
+        scene.answers(OLD, primaryWith(List.of(7L)), scene.now());
+        assertThat(Handover.refusesWrites(scene.follower(), 1)).isFalse();
+        assertThat(Handover.refusesWrites(scene.follower(), 2)).isTrue();
+        assertThat(Handover.refusesWrites(scene.replica(OLD, NEW).follower(), 0))
+                .isTrue();
+        assertThat(Handover.refusesWrites(scene.after(6).follower(), 2)).isFalse();
     }
 
     private static RedisRole primaryWith(List<Long> replicas) {

@@ -303,6 +303,7 @@ class SentinelPrimaryStateTest {
                         "applied",
                         "sessions_cut",
                         "confirmed",
+                        "writes_lost",
                         "abandoned");
     }
 }

@@ -56,7 +56,6 @@ class SentinelObservationBufferTest {
 
         assertThat(IntStream.rangeClosed(1, 5).mapToObj(i -> buffer.offer(signal(i))))
                 .containsExactly(true, true, true, false, false);
-        assertThat(buffer.refused()).isEqualTo(2);
         taker.subscription.request(2);
         assertThat(buffer.offer(signal(6))).isTrue();
         taker.subscription.request(10);
