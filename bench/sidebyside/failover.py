@@ -12,7 +12,7 @@ import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
-from . import failoverfaults, failoverlibraries, failoverseries, failovertables, installed, network, outrider
+from . import failovercelery, failoverfaults, failoverlibraries, failoverseries, failovertables, installed, network, outrider
 from .failoverclients import TIMEOUT
 from .failoverseries import LOGS, RATE, Series
 from .processes import Missed, end_tidily
@@ -31,9 +31,9 @@ LIBRARIES_HOW = (
     f"On the same nodes, each library has its default settings, and makes {RATE // 4} calls of RPUSH a second, one at a time. "
     "An error is one that reaches the application. In its Sentinel mode, a library uses Redis servers that have no Outrider."
 )
-LIBRARIES = "libraries"
-FAULTS = [*(fault.name for fault in failoverfaults.ALL), LIBRARIES]
-USUAL_FAULTS = [*(fault.name for fault in failoverfaults.USUAL), LIBRARIES]
+LIBRARIES, CELERY = "libraries", "celery"
+FAULTS = [*(fault.name for fault in failoverfaults.ALL), LIBRARIES, CELERY]
+USUAL_FAULTS = [*(fault.name for fault in failoverfaults.USUAL), LIBRARIES, CELERY]
 LIBRARY_TRIALS = 5
 
 
@@ -53,6 +53,14 @@ def measure(builds: list[outrider.Build], chosen: list[str], trials: int, say: C
     planned = _plan(builds, chosen, trials)
     shutil.rmtree(LOGS, ignore_errors=True)
     LOGS.mkdir(parents=True)
+    if CELERY in chosen:
+        with (
+            tempfile.TemporaryDirectory(prefix="outrider-bench-", dir="/dev/shm") as scratch,
+            multiprocessing.get_context("fork").Pool(1, _prepare_worker) as pool,
+        ):
+            yield failovercelery.TITLE, failovercelery.HOW, pool.apply(failovercelery.measure, (f"{scratch}/celery", builds[-1]))
+    if not planned:
+        return
     began, idle_before = time.monotonic(), _idle_seconds()
     measured = _side_by_side(planned, 4 + 2 * len(builds), say)
     seconds = time.monotonic() - began

@@ -22,6 +22,7 @@ class Fault:
     after_reload: bool = False
     partitions: bool = False
     promotes: bool = True
+    megabytes: int = 0
 
     def victims(self, site: Site, primary: fleet.Server) -> list[fleet.Server]:
         """The primary, and in a partition as many others as leave the rest a majority."""
@@ -46,6 +47,12 @@ def _killed(servers: list[fleet.Server]) -> Iterator[None]:
 
 
 @contextlib.contextmanager
+def _restart(_: Site, victims: list[fleet.Server]) -> Iterator[None]:
+    victims[0].restart()
+    yield
+
+
+@contextlib.contextmanager
 def _hang(_: Site, victims: list[fleet.Server]) -> Iterator[None]:
     victims[0].freeze()
     yield
@@ -63,12 +70,14 @@ def _partition(site: Site, victims: list[fleet.Server]) -> Iterator[None]:
 
 PLANNED = Fault("planned", "`SENTINEL FAILOVER`", _fail_over)
 RELOAD = Fault("reload", "`SENTINEL FAILOVER` after a reload", _fail_over, after_reload=True)
+LARGE = Fault("large", "`SENTINEL FAILOVER` with 200 MB of data", _fail_over, megabytes=200)
+RESTART = Fault("restart", "the primary restarts", _restart, lasts=3, promotes=False)
 KILL = Fault("kill", "the primary is killed", lambda _, victims: _killed(victims))
 CUT_3 = Fault("cut3", "one of three nodes is cut off for 6 s", _partition, lasts=6, aftermath=1.5, partitions=True)
 CUT_5 = Fault("cut5", "two of five nodes are cut off for 8 s", _partition, nodes=5, lasts=8, aftermath=1.5, partitions=True)
 HANG = Fault("hang", "the primary hangs", _hang, aftermath=1.5)
 SENTINELS = Fault("sentinels", "all Sentinels are away for 4 s", lambda site, _: _killed(site.redis.sentinels), lasts=4, aftermath=2, promotes=False)
 
-USUAL = [PLANNED, RELOAD, KILL, CUT_3, CUT_5]
+USUAL = [PLANNED, RELOAD, LARGE, RESTART, KILL, CUT_3, CUT_5]
 ALL = [*USUAL, HANG, SENTINELS]
 OF_LIBRARIES = [PLANNED, KILL]

@@ -24,21 +24,25 @@ class Library:
         return f"{self.name} {self.release}"
 
 
-def fetch() -> list[Library]:
-    """Builds the programs in the cache, unless they are there."""
+def home() -> Path:
+    """Builds the programs in the cache, unless they are there, and returns their directory."""
     done = subprocess.run([Path(outrider.ROOT, ".ci/redis-clients")], stdout=subprocess.PIPE, text=True, check=False)
     if done.returncode != 0:
-        raise Missed("the client libraries cannot be built, see above; --faults without `libraries` leaves them out")
-    home = Path(done.stdout.strip())
+        raise Missed("the client libraries cannot be built, see above; --faults without `libraries` and `celery` leaves them out")
+    return Path(done.stdout.strip())
+
+
+def fetch() -> list[Library]:
+    built = home()
 
     def pinned(file: str, before: str) -> str:
-        return str(re.findall(re.escape(before) + r"(\d+\.\d+\.\d+)", (home / file).read_text())[0])
+        return str(re.findall(re.escape(before) + r"(\d+\.\d+\.\d+)", (built / file).read_text())[0])
 
-    java = ["java", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "--enable-native-access=ALL-UNNAMED", "-cp", f"{home}/java:{home}/java/*"]
+    java = ["java", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "--enable-native-access=ALL-UNNAMED", "-cp", f"{built}/java:{built}/java/*"]
     return [
-        Library("redis-py", pinned("requirements.txt", "redis=="), ["env", f"PYTHONPATH={home}/python", sys.executable, f"{home}/push.py"]),
-        Library("ioredis", pinned("package.json", '"ioredis": "'), ["node", f"{home}/push.js"]),
-        Library("go-redis", pinned("go.mod", "go-redis/v9 v"), [f"{home}/push"]),
+        Library("redis-py", pinned("requirements.txt", "redis=="), ["env", f"PYTHONPATH={built}/python", sys.executable, f"{built}/push.py"]),
+        Library("ioredis", pinned("package.json", '"ioredis": "'), ["node", f"{built}/push.js"]),
+        Library("go-redis", pinned("go.mod", "go-redis/v9 v"), [f"{built}/push"]),
         Library("Lettuce", pinned("ivy.xml", 'rev="'), [*java, "Push"]),
     ]
 

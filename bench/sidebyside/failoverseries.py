@@ -58,6 +58,7 @@ def run(scratch: str, say: Callable[[str], None], series: Series) -> Series:
 
 def _site(stack: contextlib.ExitStack, directory: str, series: Series) -> Site:
     site = Site(stack, directory, series.fault.nodes, series.build)
+    site.fill(series.fault.megabytes)
     if series.build or not series.libraries:
         site.start_proxies(names_master_socket=not series.fault.after_reload)
     if series.libraries:

@@ -85,6 +85,18 @@ class Site:
         """How many replicas the Sentinels have promoted so far."""
         return sum(Path(sentinel.log).read_text().count("+promoted-slave") for sentinel in self.redis.sentinels)
 
+    def reloads(self) -> int:
+        """How often a server has loaded all data from another so far."""
+        return sum(Path(server.log).read_text().count("Full resync from") for server in self.redis.redis)
+
+    def fill(self, megabytes: int) -> None:
+        """Stores that much in values of 1 kB, no faster than the replicas copy it."""
+        script = "for i = 1, 1000 do redis.call('set', ARGV[1] .. ':' .. i, string.rep(redis.sha1hex(ARGV[1] .. i), 25)) end"
+        with self.redis.redis[0].connect(60) as primary:
+            for number in range(megabytes):
+                primary.ask("EVAL", script, "0", f"data{number}")
+                primary.ask("WAIT", str(len(self.hosts) - 1), "0")
+
 
 def _shipped(name: str) -> list[str]:
     text = (installed.BUNDLE / "redis" / f"{name}.conf.in").read_text().replace("@MIN_REPLICAS@", "1")

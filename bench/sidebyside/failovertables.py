@@ -17,6 +17,8 @@ HEAD = [
     "errors for each connection, median / worst",
     "pause, median / worst s",
     "applied twice",
+    "new connections refused",
+    "trials with a full reload",
 ]
 
 
@@ -35,7 +37,7 @@ def tables(measured: list[Series], of_libraries: bool) -> str:
 
 def _summaries(measured: list[Series], fault: Fault) -> dict[str, Summary]:
     return {
-        subject: failovergoals.summary([trial.tallies[subject] for trial in series.trials])
+        subject: failovergoals.summary([trial.tallies[subject] for trial in series.trials], sum(trial.reloads > 0 for trial in series.trials))
         for series in measured
         if series.fault is fault and series.trials
         for subject in series.trials[0].tallies
@@ -43,7 +45,8 @@ def _summaries(measured: list[Series], fault: Fault) -> dict[str, Summary]:
 
 
 def _cells(one: Summary) -> list[str]:
-    return [f"{sum(one.lost):,}", f"{one.lost.count(0)} of {len(one.lost)}", _spread(one.errors, "g"), _spread(one.pauses, ".2f"), str(one.twice)]
+    spreads = [_spread(one.errors, "g"), _spread(one.pauses, ".2f")]
+    return [f"{sum(one.lost):,}", f"{one.lost.count(0)} of {len(one.lost)}", *spreads, str(one.twice), f"{one.refused:,}", str(one.reloaded)]
 
 
 def _spread(values: Sequence[float], form: str) -> str:

@@ -25,6 +25,7 @@ class Trial:
     # By subject, one for each of its clients.
     tallies: dict[str, list[Tally]]
     promotions: int
+    reloads: int
     # The distinct errors, for the log.
     errors: list[str]
 
@@ -32,7 +33,7 @@ class Trial:
 def run(site: Site, fault: Fault, period: float) -> Trial:
     """Each client writes once in `period` seconds. After Missed, the site is of no further use."""
     old = site.await_well()
-    victims, promoted_before = fault.victims(site, old), site.promotions()
+    victims, promoted_before, reloaded_before = fault.victims(site, old), site.promotions(), site.reloads()
     cut_off = [site.host_of(server) for server in victims if fault.partitions]
     with _writing(site, period) as writers:
         _settle(site, fault, old)
@@ -60,7 +61,7 @@ def run(site: Site, fault: Fault, period: float) -> Trial:
         held = primary.ask("LRANGE", writer.key, "0", "-1")
         tallies.setdefault(application.subject, []).append(tally(writer.writes, held, began, ended, application.host in cut_off))
     errors = {f"{application.subject}: {write.error}" for application, writer in writers for write in writer.writes if write.error}
-    return Trial(tallies, site.promotions() - promoted_before, sorted(errors))
+    return Trial(tallies, site.promotions() - promoted_before, site.reloads() - reloaded_before, sorted(errors))
 
 
 @contextlib.contextmanager

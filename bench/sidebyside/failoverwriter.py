@@ -29,6 +29,8 @@ class Tally:
     pause: float
     # A client that was cut off with the primary has errors and a pause for as long as the partition lasts.
     cut_off: bool = False
+    # The errors that followed an error: the client has connected anew for each.
+    refused: int = 0
 
 
 def tally(writes: list[Write], held: list[str], fault: float, end: float, cut_off: bool) -> Tally:
@@ -42,6 +44,7 @@ def tally(writes: list[Write], held: list[str], fault: float, end: float, cut_of
         errors=sum(write.error is not None and write.ended >= fault for write in writes),
         pause=max(after - before for before, after in itertools.pairwise(times) if after >= fault),
         cut_off=cut_off,
+        refused=sum(bool(before.error and write.error) and write.ended >= fault for before, write in itertools.pairwise(writes)),
     )
 
 

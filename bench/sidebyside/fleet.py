@@ -75,6 +75,12 @@ class Server:
         self.process.kill()
         self.process.wait(5)
 
+    def restart(self) -> None:
+        self.process.terminate()
+        self.process.wait(PATIENCE)
+        self.start()
+        self.await_answer()
+
 
 class Fleet:
     """One Redis a host, and the sentinels shared out over the hosts in turn."""

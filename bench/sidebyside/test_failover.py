@@ -3,7 +3,7 @@
 import unittest
 
 from . import failovergoals
-from .failoverfaults import CUT_5, KILL, PLANNED, Fault
+from .failoverfaults import CUT_5, KILL, LARGE, PLANNED, RESTART, Fault
 from .failovergoals import EARLIER, THIS, Summary
 from .failoversite import OWN_MODE, PLAIN
 from .failoverwriter import Tally, Write, tally
@@ -35,9 +35,15 @@ def _losing(*lost: int) -> Summary:
 
 
 class GoalsTest(unittest.TestCase):
-    def test_one_trial_of_twenty_may_lose_writes(self) -> None:
-        self.assertEqual([True], _met(PLANNED, {THIS: _losing(*[0] * 19, 5)}))
-        self.assertEqual([False], _met(PLANNED, {THIS: _losing(*[0] * 18, 1, 1)}))
+    def test_a_planned_failover_may_lose_nothing_and_is_judged_by_both_pauses(self) -> None:
+        self.assertEqual([False, True], _met(PLANNED, {THIS: Summary([0, 0, 1], [0.2, 0.3, 0.6], [1], 0)}))
+        self.assertEqual([True, False], _met(PLANNED, {THIS: Summary([0, 0, 0], [0.2, 0.3, 0.7], [1], 0)}))
+        self.assertEqual([True, True, False], _met(LARGE, {THIS: Summary([0], [0.2], [1], 0, reloaded=1)}))
+
+    def test_a_restart_may_cut_a_connection_but_refuse_no_new_one(self) -> None:
+        writes = [Write("0", 1, None), Write("1", 2, "reset"), Write("2", 3, "NOREPLICAS"), Write("3", 4, None)]
+        for taken, met in ((writes, False), (writes[:2], True)):
+            self.assertEqual([met], _met(RESTART, {THIS: failovergoals.summary([[tally(taken, [], 1.5, 5, False)]])}))
 
     def test_a_kill_is_judged_by_the_worst_connection_and_the_earlier_pause(self) -> None:
         this = Summary([0], [3.2], [1, 1, 2], 0)
