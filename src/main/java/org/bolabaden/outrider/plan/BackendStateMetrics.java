@@ -21,7 +21,7 @@ import org.bolabaden.outrider.support.observe.PrometheusLabelSet;
  * {@code outrider_backend_transitions_total}; one a service for {@code outrider_service_healthy_backends},
  * {@code outrider_service_panic} and {@code outrider_service_muted}. A backend that comes and goes has a series of
  * {@code outrider_backend_flap_penalty} until that has decayed, and one of {@code outrider_backend_state} while it is
- * held, and a backend that speaks TLS has one of {@code outrider_tls_certificate_expiry_seconds}.
+ * held or resting, and a backend that speaks TLS has one of {@code outrider_tls_certificate_expiry_seconds}.
  *
  * <p>Written from the present snapshots at each scrape: nothing is stored for a backend, and the series of one that
  * left the registry are gone with the next scrape.
@@ -107,10 +107,12 @@ public record BackendStateMetrics(
         out.gauge(
                 "outrider_backend_state",
                 "1 while the backend is in the state that the label names; held means kept down for flapping,"
-                        + " and absent means"
-                        + " that its node has no container for it.");
+                        + " resting that leastconn passes it over, and absent that its node has no container for it.");
         for (OneBackend one : backends) {
             one.in(out).label("state", one.served().state(one.server()).word()).is(1);
+            if (one.server().isResting() && one.served().withheld(one.server()).isEmpty()) {
+                one.in(out).label("state", "resting").is(1);
+            }
             for (BackendVerdict.Status special : List.of(BackendVerdict.Status.HELD, BackendVerdict.Status.ABSENT)) {
                 if (one.is(special)) {
                     one.in(out).label("state", special.word()).is(1);

@@ -107,6 +107,11 @@ public record ServerPlan(
         return hasWeight() && role == Role.ACTIVE;
     }
 
+    /** Returns true if HAProxy passes the server over most of the time. */
+    public boolean isResting() {
+        return serving() && share.flatMap(ReducedWeight::rest).isPresent();
+    }
+
     /** Returns the labels of this backend's metrics; they are built anew at each call. */
     public PrometheusLabelSet labels() {
         PrometheusLabelSet own = PrometheusLabelSet.ofBackend(

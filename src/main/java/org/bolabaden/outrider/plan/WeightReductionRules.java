@@ -125,8 +125,8 @@ final class WeightReductionRules {
     private static ServerPlan weighed(ServerPlan server, int scale, PoolWeightAdjustments shares) {
         Weight full = new Weight(scale * server.weight().value());
         ServerPlan weighed = server.share()
-                .map(part ->
-                        server.weighing(part.percent().of(full), server.share()).because(part.why()))
+                .map(part -> server.weighing(part.percent().of(full), server.share())
+                        .because(part.why() + (server.isResting() ? "; it is resting" : "")))
                 .orElseGet(() -> scale == 1 ? server : server.weighing(full, Optional.empty()));
         ServerPlan explained = Optional.ofNullable(
                         shares.kept().get(server.backend().id()))

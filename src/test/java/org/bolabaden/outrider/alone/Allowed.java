@@ -77,6 +77,31 @@ enum Allowed {
                     .isPresent();
         }
     },
+    SLOW_BESIDE_ONE_OTHER("Beside only one other server, it must have seen the slow one faster") {
+        @Override
+        boolean applies(History history, int server, double at) {
+            double since = history.changes.stream()
+                    .filter(change -> change.server() == server && change.at() <= at)
+                    .mapToDouble(History.Change::at)
+                    .max()
+                    .orElse(0);
+            return history.behaviour(server, at) == Behaviour.SLOW
+                    && history.samples(at - 1, at)
+                            .anyMatch(sample -> WeightRules.peers(history, sample, server)
+                                            .filter(peer -> !WeightRules.isCanary(sample, peer))
+                                            .count()
+                                    < 2)
+                    && history.samples(since - StateRules.SLACK, at)
+                            .anyMatch(sample -> !sample.running() || !sample.bothUse(server));
+        }
+    },
+    SLOW_AMONG_LONG_POLLS("Among many long polls, a slow server can keep most of its weight") {
+        @Override
+        boolean applies(History history, int server, double at) {
+            return history.behaviour(server, at) == Behaviour.SLOW
+                    && history.story.traffic().hasLongPolls(history.backend);
+        }
+    },
     SLOW_AFTER_ITS_START("A server that stays slow after its start gets most of its share for a minute") {
         @Override
         boolean applies(History history, int server, double at) {

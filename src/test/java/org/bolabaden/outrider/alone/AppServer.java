@@ -19,6 +19,7 @@ import java.util.Map;
 final class AppServer {
     private static final int USUAL_MILLIS = 20;
     private static final int SLOW_MILLIS = 300;
+    private static final int POLL_MILLIS = 3_000;
     private static final int BIND_TRIES = 500;
 
     private final Vertx vertx;
@@ -120,7 +121,9 @@ final class AppServer {
         long millis = Math.round(1000 * waitSeconds) + (behaviour == Behaviour.SLOW ? SLOW_MILLIS : USUAL_MILLIS);
         String head = pageStatus(request) + "\r\n" + (millis >= SLOW_MILLIS ? Outcome.SLOW : Outcome.SERVED).header
                 + "\r\n" + Response.SERVER_HEADER + number + "\r\nset-cookie: SESSION=1";
-        vertx.setTimer(millis, later -> respond(socket, request, head, ""));
+        vertx.setTimer(
+                millis + (request.startsWith("get /poll") ? POLL_MILLIS : 0),
+                later -> respond(socket, request, head, ""));
     }
 
     private double waitFor(String request) {

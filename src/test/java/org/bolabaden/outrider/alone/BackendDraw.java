@@ -98,11 +98,11 @@ record BackendDraw(int number, Theme theme, Dice dice) {
                 affinity,
                 weights,
                 check,
-                options(http, affinity, weights),
+                options(http, balance, affinity, weights),
                 servers);
     }
 
-    private List<String> options(boolean http, Affinity affinity, WeightSource weights) {
+    private List<String> options(boolean http, String balance, Affinity affinity, WeightSource weights) {
         String retries =
                 dice.oneOf("", "", "", "retry-on all-retryable-errors", "retry-on conn-failure 503", "retry-on 404");
         String defaults = dice.oneOf("maxconn 100", "slowstart 5s", "on-marked-down shutdown-sessions");
@@ -113,6 +113,7 @@ record BackendDraw(int number, Theme theme, Dice dice) {
                         dice.oneOf("", "", "timeout check 2s"),
                         dice.percent(affinity.kind == Affinity.Kind.HASH ? 50 : 5) ? "hash-type consistent" : "",
                         dice.percent(20) ? "default-server " + defaults : "",
+                        balance.equals("leastconn") && number % 3 == 0 ? "default-server slowstart 10s" : "",
                         !weights.hasSrvRecords() && dice.percent(50) ? "load-server-state-from-file global" : "")
                 .filter(line -> !line.isEmpty())
                 .toList();

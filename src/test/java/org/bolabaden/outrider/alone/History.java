@@ -20,6 +20,7 @@ final class History {
     final DrawnBackend backend;
     final Queue<Request> requests = new ConcurrentLinkedQueue<>();
     final List<Sample> samples = new ArrayList<>();
+    final List<Rest> rests = new ArrayList<>();
     final List<Change> changes = new ArrayList<>();
     final List<Command> commands = new ArrayList<>();
     /** What HAProxy alone has responded to a command, if anything. */
@@ -41,6 +42,9 @@ final class History {
             return fromOurs.outcome();
         }
     }
+
+    /** The sample of that time has the server up, although it was resting. */
+    record Rest(double at, int server) {}
 
     record Change(double at, int server, Behaviour behaviour) {}
 

@@ -116,13 +116,14 @@ final class Round {
         for (History history : histories) {
             List<ServerRow> without = alone.rows(history.backend);
             List<ServerRow> with = ours.rows(history.backend);
-            history.samples.add(new History.Sample(
-                    log.now(),
-                    outrider.hasStarted(),
-                    without,
-                    history.backend.balance().equals("leastconn")
-                            ? ServerRow.withRestsAsWeights(with, without)
-                            : with));
+            List<ServerRow> judged =
+                    history.backend.balance().equals("leastconn") ? ServerRow.withRestsAsWeights(with, without) : with;
+            double at = log.now();
+            history.samples.add(new History.Sample(at, outrider.hasStarted(), without, judged));
+            history.backend
+                    .eachServer()
+                    .filter(server -> !judged.get(server).equals(with.get(server)))
+                    .forEach(server -> history.rests.add(new History.Rest(at, server)));
         }
         if (outrider.hasStarted() && log.now() > statusDue) {
             double at = log.now();

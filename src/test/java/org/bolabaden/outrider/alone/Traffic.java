@@ -13,6 +13,8 @@ record Traffic(
 
     enum Page {
         USUAL,
+        /** Every server holds it for three seconds. */
+        POLL,
         MISSING,
         BROKEN,
         CART
@@ -37,6 +39,13 @@ record Traffic(
                 RateLimit.draw(dice, backend, rate));
     }
 
+    /** Long polls matter most under {@code leastconn}. A user with a session, or a queue, would only wait for them. */
+    boolean hasLongPolls(DrawnBackend backend) {
+        return backend.canBeWeighted()
+                && !limit.exists()
+                && seed % (backend.balance().equals("leastconn") ? 2 : 8) == 0;
+    }
+
     /** The cart is broken from the first episode to the last. */
     PageRequest pageRequest(int number, DrawnBackend backend) {
         Dice dice = new Dice(seed * 100_000 + number);
@@ -47,6 +56,8 @@ record Traffic(
         Page page = burst || dice.percent(brokenPercent)
                 ? Page.BROKEN
                 : dice.percent(missingPercent) ? Page.MISSING : Page.USUAL;
-        return new PageRequest(1 + dice.below(backend.affinity().hasSessions() ? USERS_WITH_SESSIONS : 1000), page);
+        int user = 1 + dice.below(backend.affinity().hasSessions() ? USERS_WITH_SESSIONS : 1000);
+        return new PageRequest(
+                user, page == Page.USUAL && hasLongPolls(backend) && dice.percent(25) ? Page.POLL : page);
     }
 }

@@ -95,12 +95,14 @@ final class WeightRules {
                     && history.commands(from, to).allMatch(command -> command.sets("state") || command.setsWeight())
                     && !Allowed.OPERATOR_HAS_SET_A_WEIGHT.applies(history, server, to)
                     && !Allowed.SLOW_AFTER_ITS_START.applies(history, server, to)
+                    && !Allowed.SLOW_BESIDE_ONE_OTHER.applies(history, server, to)
+                    && !Allowed.SLOW_AMONG_LONG_POLLS.applies(history, server, to)
                     && !Allowed.SLOW_AT_THE_START.applies(history, server, to);
         });
     }
 
     /** The manual promises no weights beside a server with less than half the highest weight. */
-    private static boolean isCanary(History.Sample sample, int server) {
+    static boolean isCanary(History.Sample sample, int server) {
         return sample.alone().stream()
                 .anyMatch(
                         other -> other.weight() > 2 * sample.alone().get(server).weight());
@@ -111,7 +113,7 @@ final class WeightRules {
                 && peers(history, sample, server).anyMatch(peer -> sample.scale(server) < share * sample.scale(peer));
     }
 
-    private static IntStream peers(History history, History.Sample sample, int server) {
+    static IntStream peers(History history, History.Sample sample, int server) {
         return history.backend
                 .eachServer()
                 .filter(other -> other != server

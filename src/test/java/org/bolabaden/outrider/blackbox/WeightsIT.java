@@ -36,11 +36,11 @@ class WeightsIT {
         }
     }
 
-    private List<QueuedApplication> start(HaproxyVersion version, int workers, int millis) throws IOException {
+    private List<QueuedApplication> start(String balance, int workers, int millis) throws IOException {
         List<QueuedApplication> all = Stream.of("one", "two", "three")
                 .map(name -> new QueuedApplication(name, workers, Duration.ofMillis(millis)))
                 .toList();
-        pool = new WrittenPool(version, "roundrobin", all);
+        pool = new WrittenPool(HaproxyVersion.V2_6, balance, all);
         return all;
     }
 
@@ -57,7 +57,7 @@ class WeightsIT {
 
     @Test
     void aSlowServerLosesWeightUntilItRecovers() throws IOException {
-        QueuedApplication slow = start(HaproxyVersion.V2_6, 20, 100).getFirst();
+        QueuedApplication slow = start("roundrobin", 20, 100).getFirst();
         Sidecar sidecar = pool.manage(directory, "elsewhere", "timeout: 5s");
         Regulars clients = clients(5, "/");
         slow.takes(Duration.ofMillis(800));
@@ -79,8 +79,21 @@ class WeightsIT {
     }
 
     @Test
+    void underLeastconnAFarSlowerServerRestsAndIsCalledResting() throws IOException {
+        start("leastconn", 20, 50).getFirst().takes(Duration.ofMillis(500));
+        Sidecar sidecar = pool.manage(directory, "elsewhere", "timeout: 5s");
+        clients(3, "/");
+
+        eventually(() -> {
+            assertThat(pool.isFirstResting()).isTrue();
+            assertThat(sidecar.backend(pool.first()).path("plan_reason").asText())
+                    .endsWith("it is resting");
+        });
+    }
+
+    @Test
     void anOverloadedPoolStaysWholeAndIsCalledOverloaded() throws IOException {
-        start(HaproxyVersion.V2_6, 2, 200);
+        start("roundrobin", 2, 200);
         Sidecar sidecar = pool.manage(directory, "elsewhere", "");
         Regulars clients = clients(45, "/");
 

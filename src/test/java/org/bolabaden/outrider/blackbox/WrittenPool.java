@@ -63,6 +63,10 @@ final class WrittenPool implements AutoCloseable {
         return endpoints.getFirst();
     }
 
+    boolean isFirstResting() {
+        return haproxy.server("shop", "web1").resting();
+    }
+
     List<Integer> weights() {
         return haproxy.read().servers().values().stream()
                 .map(ServerState::weight)

@@ -122,10 +122,12 @@ public final class Situation {
     }
 
     Situation lowered(Backend backend, int percent) {
-        return shares(new PoolWeightAdjustments(
-                Map.of(backend.id(), new ReducedWeight(new Percent(percent), "slow: 260 ms, the others 52 ms")),
-                Optional.empty(),
-                Optional.empty()));
+        return lowered(backend, new ReducedWeight(new Percent(percent), "slow: 260 ms, the others 52 ms"));
+    }
+
+    Situation lowered(Backend backend, ReducedWeight share) {
+        return shares(
+                new PoolWeightAdjustments(Map.of(backend.id(), share), Optional.empty(), Optional.empty(), Map.of()));
     }
 
     Situation slowStart(Duration time) {

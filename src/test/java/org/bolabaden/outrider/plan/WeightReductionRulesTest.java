@@ -1,15 +1,23 @@
 package org.bolabaden.outrider.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.TestBackends;
+import org.bolabaden.outrider.config.registry.values.Percent;
 import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.health.weights.PoolWeightAdjustments;
+import org.bolabaden.outrider.health.weights.ReducedWeight;
+import org.bolabaden.outrider.support.observe.PrometheusTextWriter;
 import org.junit.jupiter.api.Test;
 
 class WeightReductionRulesTest {
@@ -37,6 +45,26 @@ class WeightReductionRulesTest {
     }
 
     @Test
+    void theReasonAndTheMetricsCallARestingServerResting() throws IOException {
+        ReducedWeight share = new ReducedWeight(new Percent(5), "slow", Optional.of(Duration.ofMillis(50)));
+        Situation situation = new Situation().up(SLOW, OTHER).lowered(SLOW, share);
+        Plan plan = situation.decide().plan();
+        ByteArrayOutputStream scraped = new ByteArrayOutputStream();
+        PrometheusTextWriter out = new PrometheusTextWriter(scraped);
+
+        new BackendStateMetrics(() -> plan, Map::of, () -> BackendsReceivingTraffic.SILENT, InstantSource.system())
+                .write(out);
+        out.flush();
+
+        assertThat(situation.server(SLOW).reason()).endsWith("slow; it is resting");
+        assertThat(scraped.toString(StandardCharsets.UTF_8).lines())
+                .filteredOn(line -> line.contains("state=\"resting\""))
+                .singleElement(STRING)
+                .contains("node1");
+        assertThat(situation.lowered(SLOW, 5).server(SLOW).reason()).doesNotContain("resting");
+    }
+
+    @Test
     void theSmallerOfSlowStartAndTheControllersShareCountsAndAnOverloadEndsSlowStart() {
         Situation situation = new Situation()
                 .slowStart(Duration.ofSeconds(30))
@@ -45,8 +73,8 @@ class WeightReductionRulesTest {
 
         assertThat(weights(situation.lowered(SLOW, 20))).containsExactly(20, 100);
         assertThat(weights(situation.lowered(SLOW, 80))).containsExactly(55, 100);
-        assertThat(weights(situation.shares(
-                        new PoolWeightAdjustments(Map.of(), Optional.empty(), Optional.of("checks time out")))))
+        assertThat(weights(situation.shares(new PoolWeightAdjustments(
+                        Map.of(), Optional.empty(), Optional.of("checks time out"), Map.of()))))
                 .containsExactly(100, 100);
         assertThat(situation.server(OTHER).reason()).endsWith("the pool is overloaded: checks time out");
     }
@@ -54,7 +82,7 @@ class WeightReductionRulesTest {
     @Test
     void peersServeBesideALocalServerThatCannotKeepUpOrIsNotPreferred() {
         PoolWeightAdjustments full =
-                new PoolWeightAdjustments(Map.of(), Optional.of("checks time out"), Optional.empty());
+                new PoolWeightAdjustments(Map.of(), Optional.of("checks time out"), Optional.empty(), Map.of());
 
         assertThat(new Situation().up(LOCAL, OTHER).server(OTHER).serving()).isFalse();
         assertThat(new Situation().up(LOCAL, OTHER).shares(full).servers()).allMatch(ServerPlan::serving);

@@ -13,6 +13,7 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.outliers.OutlierState.Ejection;
 import org.bolabaden.outrider.health.outliers.OutlierState.Trial;
 import org.bolabaden.outrider.health.weights.PoolBalancingConfig.Ejections;
+import org.bolabaden.outrider.health.weights.ReducedWeight;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -185,7 +186,8 @@ final class OutlierDetector {
         Set<BackendId> trusted = new HashSet<>(healthy.ids());
         trusted.removeAll(suspicions.keySet());
         trusted.remove(backend.id());
-        boolean shares = (allowed == Ejections.ALSO_BY_RESTS || (allowed == Ejections.ALL && healthy.goByWeight()))
+        boolean byRests = allowed == Ejections.ALSO_BY_RESTS && trusted.size() >= ReducedWeight.OTHERS_FOR_A_REST;
+        boolean shares = (byRests || (allowed == Ejections.ALL && healthy.goByWeight()))
                 && healthy.sharesRequests(backend, trusted);
         return switch (before) {
             case null ->

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PoolWeightTrackers {
 
-    private static final WeightController.Rules FIXED = new WeightController.Rules(Optional.empty(), false);
+    private static final WeightController.Rules FIXED = new WeightController.Rules(Optional.empty(), false, false);
 
     private final OutlierDetectionStage.Inputs inputs;
     private final PerServiceExceptionGuard exceptionGuard;
@@ -97,8 +97,6 @@ public final class PoolWeightTrackers {
         pools.keySet().removeIf(service -> !isPool(rotation.services().get(service)));
         races.keySet().retainAll(pools.keySet());
         forgetRefusals(rotation);
-        WeightController.Rules rules = new WeightController.Rules(
-                settings.pool().latencyWeights().map(LoadBalancingSettings.LatencyWeights::floor), settings.passive());
         boolean calm = busy.isEmpty() && suspicions.isEmpty();
         exceptionGuard.forEach(pools, now, (service, pool) -> {
             if ((all && !(calm && pool.mayWait(now))) || pool.isLively(now)) {
@@ -112,7 +110,7 @@ public final class PoolWeightTrackers {
                                 suspicions,
                                 busy,
                                 counts.orElse(Map.of()),
-                                balancing.fixed() ? FIXED : rules,
+                                balancing.fixed() ? FIXED : rules(settings, balancing),
                                 settings.pool().localFirst(),
                                 rotation.canShare(service),
                                 copiesFillUp(healthy),
@@ -124,6 +122,13 @@ public final class PoolWeightTrackers {
             }
         });
         pools.values().removeIf(pool -> all && pool.isIdle(now));
+    }
+
+    private static WeightController.Rules rules(NodeSettings.HealthChecks settings, PoolBalancingConfig balancing) {
+        return new WeightController.Rules(
+                settings.pool().latencyWeights().map(LoadBalancingSettings.LatencyWeights::floor),
+                settings.passive(),
+                balancing.ejections() == PoolBalancingConfig.Ejections.ALSO_BY_RESTS);
     }
 
     /** The first plans after a start may have no service yet. */

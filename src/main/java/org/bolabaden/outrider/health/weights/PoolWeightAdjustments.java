@@ -18,15 +18,10 @@ public record PoolWeightAdjustments(
         Optional<String> overloaded,
         Map<BackendId, String> kept) {
     public static final PoolWeightAdjustments NONE =
-            new PoolWeightAdjustments(Map.of(), Optional.empty(), Optional.empty());
+            new PoolWeightAdjustments(Map.of(), Optional.empty(), Optional.empty(), Map.of());
 
     public PoolWeightAdjustments {
         lowered = Map.copyOf(lowered);
         kept = Map.copyOf(kept);
-    }
-
-    public PoolWeightAdjustments(
-            Map<BackendId, ReducedWeight> lowered, Optional<String> localShares, Optional<String> overloaded) {
-        this(lowered, localShares, overloaded, Map.of());
     }
 }

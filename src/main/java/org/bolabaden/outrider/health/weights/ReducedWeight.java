@@ -8,10 +8,13 @@ import org.bolabaden.outrider.config.registry.values.Percent;
  * The part of its weight that a server keeps.
  *
  * @param why the evidence, such as {@code slow: 260 ms, the others 52 ms}
- * @param spared present if the pool can do without the server, and gives it requests only to see it recover: the time in
- *     which equal servers get one request each
+ * @param rest present if the server also rests, and gets requests only to show its recovery: the time in which equal
+ *     servers get one request each
  */
-public record ReducedWeight(Percent percent, String why, Optional<Duration> spared) {
+public record ReducedWeight(Percent percent, String why, Optional<Duration> rest) {
+    /** A server rests only while so many others serve, so that the loss of one leaves the pool a server. */
+    public static final int OTHERS_FOR_A_REST = 2;
+
     /** The beginning of the reason of a server that loses weight for its latency. */
     public static final String SLOW = "slow: ";
 

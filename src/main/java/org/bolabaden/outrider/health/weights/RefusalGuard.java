@@ -54,34 +54,20 @@ final class RefusalGuard {
     private record Absent(ServerRefusalHistory history, double since) {}
 
     /** The responses in which a guard looks for a rise. A background of the one kind would hide a rise of the other. */
-    private enum Counted {
+    enum Counted {
+        /** Both 4xx and 5xx. */
         ALL,
         CLIENT_ERRORS,
         SERVER_ERRORS
     }
 
-    private RefusalGuard(Counted counted) {
+    RefusalGuard(Counted counted) {
         this.counted = counted;
         this.evidence = noEvidence();
     }
 
     private RefusalEvidence noEvidence() {
         return new RefusalEvidence(counted == Counted.SERVER_ERRORS);
-    }
-
-    /** Creates a guard that counts 4xx and 5xx together. */
-    static RefusalGuard ofAllRefusals() {
-        return new RefusalGuard(Counted.ALL);
-    }
-
-    /** Creates a guard that counts 4xx alone. */
-    static RefusalGuard ofClientErrors() {
-        return new RefusalGuard(Counted.CLIENT_ERRORS);
-    }
-
-    /** Creates a guard that counts 5xx alone. */
-    static RefusalGuard ofServerErrors() {
-        return new RefusalGuard(Counted.SERVER_ERRORS);
     }
 
     /** Takes what has happened since the last step, and returns why each server must keep its load. */

@@ -12,6 +12,7 @@ final class ServerLatencyTracker {
     private static final double SAMPLES = 15;
     private static final double USUAL_MEMORY = 600;
     private static final int SCATTER_READINGS = 100;
+    private static final double MAX_SCATTER = 50;
     // The least evidence of slowness: so many slow readings, in which clients have lost so many times the peers' limit,
     // and so
     // many seconds. The first two grow with the scatter.
@@ -31,7 +32,6 @@ final class ServerLatencyTracker {
     private double lastRounded;
     private double lastWorth;
     private int longReadings;
-    private double sinceOrdinary;
     private double excess;
     private double slowReadings;
 
@@ -45,7 +45,13 @@ final class ServerLatencyTracker {
         silence += elapsed;
         lastCount = (double) times.responses();
         double before = isKnown() ? mean() : poolMean;
-        lastSeconds = lastCount * before + surprise(times, before);
+        double surprise = surprise(times, before);
+        lastSeconds = lastCount * before + surprise;
+        if (lastCount > 0 && isLongPoll(surprise, before)) {
+            rounding = 0;
+            lastCount = 0;
+            addScatter(MAX_SCATTER);
+        }
         lastRounded = times.seconds();
         // A single request is half a reading. A long and full one, as from a proxy with many servers, is up to three.
         lastWorth = Math.min(lastCount / 2, Math.clamp(Math.min(4 * silence, lastCount / 4), 1, 3));
@@ -65,9 +71,8 @@ final class ServerLatencyTracker {
         steady.add(lastSeconds, lastCount);
         rejections.add((double) times.rejections(), lastCount);
         if (before > 0) {
-            scatter.fade(1.0 / SCATTER_READINGS);
-            double off = (lastSeconds - lastCount * before) / (Math.max(before, mean()) + PoolRequestTotals.NEGLIGIBLE);
-            scatter.add(Math.min(50, off * off / lastCount), 1);
+            double off = surprise / (Math.max(before, mean()) + PoolRequestTotals.NEGLIGIBLE);
+            addScatter(Math.min(MAX_SCATTER, off * off / lastCount));
         }
         if (steady.count() >= 10) {
             // The lowest of many means is too low, by about twice their error.
@@ -78,11 +83,12 @@ final class ServerLatencyTracker {
         silence = 0;
     }
 
-    /**
-     * Returns by how much the reading exceeds the expected time, without what rounding explains. A leap of seconds is
-     * taken for the end of a long poll or an upload, unless it comes three times, and no quick response came for half
-     * as long.
-     */
+    private void addScatter(double ofReading) {
+        scatter.fade(1.0 / SCATTER_READINGS);
+        scatter.add(ofReading, 1);
+    }
+
+    /** Returns by how much the reading exceeds the expected time, without what rounding explains. */
     private double surprise(ResponseTimes times, double expected) {
         double surprise = times.seconds() + rounding - lastCount * expected;
         if (lastCount == 0) {
@@ -90,15 +96,17 @@ final class ServerLatencyTracker {
             return 0;
         }
         rounding = Math.clamp(surprise, -times.blur(), times.blur());
-        double rest = surprise - rounding;
-        longReadings = expected > 0 && rest > 1 + 5 * lastCount * expected ? longReadings + 1 : 0;
-        sinceOrdinary = longReadings > 0 ? sinceOrdinary + silence : 0;
-        boolean lasts = longReadings >= 3 && sinceOrdinary >= Math.max(1, rest / lastCount / 2);
-        if (longReadings > 0 && !lasts) {
-            rounding = 0;
-            return 0;
-        }
-        return Math.max(rest, -lastCount * expected - times.blur());
+        return Math.max(surprise - rounding, -lastCount * expected - times.blur());
+    }
+
+    /**
+     * A leap of seconds is taken for the end of a long poll or an upload, unless it comes three times, and no quick
+     * response came for half as long. It counts only as scatter. So the more long polls a pool has, the more evidence it
+     * takes: under {@code leastconn}, the server that holds most of them gets no quick requests for a while.
+     */
+    private boolean isLongPoll(double surprise, double expected) {
+        longReadings = expected > 0 && surprise > 1 + 5 * lastCount * expected ? longReadings + 1 : 0;
+        return longReadings > 0 && (longReadings < 3 || silence < Math.max(1, surprise / lastCount / 2));
     }
 
     /**

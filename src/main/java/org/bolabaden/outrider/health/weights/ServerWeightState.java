@@ -23,6 +23,9 @@ final class ServerWeightState {
     private static final double MIN_CHANGE = 1.2;
     // The others have room for all clients of a server that deserves no more than this.
     private static final double SPARED = 0.15;
+    // A server rests for its latency only if it takes this many times as long as its peers, or more where
+    // the requests are very unequal.
+    private static final double SEVERAL_TIMES = 3;
     // The figures in the reason are at most this old.
     private static final double REASON_MAX_AGE = 10;
 
@@ -30,6 +33,7 @@ final class ServerWeightState {
     private final ServerErrorRateTracker errors = new ServerErrorRateTracker();
     private final ServerQueueEstimator queue = new ServerQueueEstimator();
     private final WarmUp warmUp = new WarmUp();
+    private double usualWhileWhole = Double.POSITIVE_INFINITY;
     private double loweredFor;
     private double reportedFor;
     private boolean slow;
@@ -64,6 +68,11 @@ final class ServerWeightState {
 
     double share() {
         return loop.share();
+    }
+
+    /** Returns the time that this server has shown to be possible, now or before it lost weight. */
+    double provenTime() {
+        return Math.min(usualWhileWhole, times.steady());
     }
 
     Optional<ReducedWeight> lowered() {
@@ -101,6 +110,7 @@ final class ServerWeightState {
                 step.rules().errors() && peers.requests() >= 1 && (errors.provesWorseThan(peers.failing()) || failing);
         if (loop.isWhole() && !(peers.hasWholeShare() && (slow || failing || suspicion.isPresent()))) {
             warmUp.whole(step.elapsed());
+            usualWhileWhole = times.usual();
             Optional<ReducedWeight> relieved = forBacklog(peers, step);
             restore();
             lowered = relieved;
@@ -117,16 +127,31 @@ final class ServerWeightState {
             return passing;
         }
         reportedFor += step.elapsed();
-        if (hasMoved() || (lowered.isPresent() && reportedFor >= REASON_MAX_AGE)) {
+        boolean rests = rests(cost, step);
+        if (hasMoved() || rests != isResting() || (lowered.isPresent() && reportedFor >= REASON_MAX_AGE)) {
             lowered = Optional.of(new ReducedWeight(
                     new Percent(Math.clamp(Math.round(100 * share()), 1, 99)),
                     why(cost, suspicion),
                     Optional.of(Duration.ofMillis(Math.round(1e3 / Math.max(step.fullRate(), 1e-3))))
-                            .filter(_ -> share()
-                                    <= Math.max(SPARED, MIN_CHANGE * minShare(cost.isMostlyFailures(), step)))));
+                            .filter(_ -> rests)));
             reportedFor = 0;
         }
         return false;
+    }
+
+    /** A suspicion is no reason for a rest, since long polls raise one too. A rest lasts until the share rises. */
+    private boolean rests(RequestCost cost, Step step) {
+        double spared = Math.max(SPARED, MIN_CHANGE * minShare(cost.isMostlyFailures(), step));
+        PoolRequestTotals peers = cost.peers();
+        double farSlower = Math.max(SEVERAL_TIMES, peers.scatter()) * (peers.time() + PoolRequestTotals.NEGLIGIBLE);
+        boolean proven = failing || (slow && times.steady() >= farSlower);
+        return step.rules().rests()
+                && peers.whole() >= ReducedWeight.OTHERS_FOR_A_REST
+                && (isResting() ? share() <= MIN_CHANGE * spared : proven && share() <= spared);
+    }
+
+    private boolean isResting() {
+        return lowered.flatMap(ReducedWeight::rest).isPresent();
     }
 
     /**

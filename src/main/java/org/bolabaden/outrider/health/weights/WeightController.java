@@ -6,9 +6,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.Percent;
 
@@ -40,7 +43,8 @@ import org.bolabaden.outrider.config.registry.values.Percent;
  *
  * <p>A server that stays slow after its start gets a {@link WarmUp}.
  *
- * <p>The fastest server is not trusted to be the best. No peer counts as faster than the pool's {@link BaselineLatency}. The baseline leaves
+ * <p>The fastest server is not trusted to be the best. No peer counts as faster than the pool's {@link BaselineLatency}, or than what most
+ * of its servers have reached themselves. So in a pair only a server that has become slower is slow. The baseline leaves
  * out a peer that is far faster than that, one with many more errors, and {@link CanaryOverloadGuard}.
  * Nor is a quick refusal spare capacity: {@link RefusalGuard} undoes any shift of load that brings more 4xx or 5xx, and
  * {@link SpareCapacityGuard} allows none after an outage has brought them.
@@ -77,7 +81,7 @@ public final class WeightController {
     private final Map<BackendId, ServerWeightState> servers = new HashMap<>();
     private final SpilloverController spillover = new SpilloverController();
     private final List<RefusalGuard> guards =
-            List.of(RefusalGuard.ofAllRefusals(), RefusalGuard.ofClientErrors(), RefusalGuard.ofServerErrors());
+            Stream.of(RefusalGuard.Counted.values()).map(RefusalGuard::new).toList();
     private final SpareCapacityGuard capacity = new SpareCapacityGuard();
     private final BaselineLatency baseline = new BaselineLatency();
     private final Ewma rate = new Ewma();
@@ -94,8 +98,9 @@ public final class WeightController {
      * What may cost a server weight.
      *
      * @param slowFloor the smallest share that slowness leaves; empty if slowness costs nothing
+     * @param rests whether a server with next to no share may also rest, as it has to under {@code leastconn}
      */
-    public record Rules(Optional<Percent> slowFloor, boolean errors) {}
+    public record Rules(Optional<Percent> slowFloor, boolean errors, boolean rests) {}
 
     /**
      * Takes what has happened since the last step. A server that is not among the samples starts afresh when it returns.
@@ -315,8 +320,10 @@ public final class WeightController {
                 .map(ServerWeightState::times)
                 .filter(ServerLatencyTracker::isKnown)
                 .toList();
-        double typical = typicalTime(whole);
-        double normal = baseline.next(whole, typical, rate(), elapsed);
+        // A time at the faster side, so that slow servers do not excuse each other.
+        double typical = quantile(whole.stream().mapToDouble(ServerLatencyTracker::asPeer), FASTER_SIDE)
+                .orElse(Double.POSITIVE_INFINITY);
+        double normal = Math.max(baseline.next(whole, typical, rate(), elapsed), reachedByMost(serving));
         Predicate<ServerTrafficSample> timed = comparable.and(
                 sample -> TOO_FAST * server(sample).times().steady() + PoolRequestTotals.NEGLIGIBLE >= normal);
         return serving.stream()
@@ -324,13 +331,19 @@ public final class WeightController {
                 .toList();
     }
 
-    /** Returns a time at the faster side of these servers, so that slow servers do not excuse each other. */
-    private static double typicalTime(List<ServerLatencyTracker> servers) {
-        double[] sorted = servers.stream()
-                .mapToDouble(ServerLatencyTracker::asPeer)
-                .sorted()
-                .toArray();
-        return sorted.length == 0 ? Double.POSITIVE_INFINITY : sorted[(int) (sorted.length * FASTER_SIDE)];
+    /** Returns the shortest time that more than half of the servers have shown, without the canaries. */
+    private double reachedByMost(List<ServerTrafficSample> serving) {
+        DoubleStream proven = serving.stream()
+                .filter(CanaryOverloadGuard.among(serving).negate())
+                .map(this::server)
+                .filter(server -> server.times().isKnown())
+                .mapToDouble(ServerWeightState::provenTime);
+        return quantile(proven, 0.5).orElse(0);
+    }
+
+    private static OptionalDouble quantile(DoubleStream times, double part) {
+        double[] sorted = times.sorted().toArray();
+        return sorted.length == 0 ? OptionalDouble.empty() : OptionalDouble.of(sorted[(int) (sorted.length * part)]);
     }
 
     private double errorShare(ServerTrafficSample sample) {

@@ -28,7 +28,7 @@ import org.bolabaden.outrider.support.observe.ResponseCounts;
 final class SimulatedNode {
     private static final String SHOP = "shop.example.org";
     private static final WeightController.Rules RULES =
-            new WeightController.Rules(Optional.of(LoadBalancingSettings.LatencyWeights.DEFAULT.floor()), true);
+            new WeightController.Rules(Optional.of(LoadBalancingSettings.LatencyWeights.DEFAULT.floor()), true, false);
     // In ticks: how long Traefik takes to get a new file, and how often its counters are read.
     private static final int TRAEFIKS_PACE = 20;
 

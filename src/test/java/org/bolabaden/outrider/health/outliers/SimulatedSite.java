@@ -77,7 +77,7 @@ final class SimulatedSite {
                         detector.suspicions(),
                         Set.of(),
                         Map.of(),
-                        new WeightController.Rules(Optional.empty(), true),
+                        new WeightController.Rules(Optional.empty(), true, false),
                         true,
                         false,
                         false,

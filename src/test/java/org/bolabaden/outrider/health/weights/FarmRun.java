@@ -163,6 +163,13 @@ public final class FarmRun {
                 .orElse(0);
     }
 
+    /** Returns true if any server was to rest. The simulated balancer goes by its weight alone. */
+    boolean hasRests() {
+        return moments.stream()
+                .flatMap(moment -> moment.shares().lowered().values().stream())
+                .anyMatch(share -> share.rest().isPresent());
+    }
+
     /**
      * Returns which part of the clients, on average over the run's last quarter, went elsewhere than that quarter's
      * mean weights say.

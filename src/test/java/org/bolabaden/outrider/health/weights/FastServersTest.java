@@ -26,6 +26,53 @@ class FastServersTest {
         assertThat(FarmRun.managed(farm, 1).adjustment()).isZero();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "2, 1, 15, 0.15, 0.001, false",
+        "2, 1, 15, 0.15, 0.001, true",
+        "2, 1, 1, 0.15, 0.001, false",
+        "2, 1, 200, 0.15, 0.3, false",
+        "2, 1, 15, 2, 0.001, false",
+        "2, 1, 100, 1.2, 0.001, false",
+        "4, 2, 40, 0.15, 0.001, false"
+    })
+    void norDoHalfOfTheServersThatWereFasterFromTheStart(
+            int servers, int quick, int rate, double page, double factor, boolean leastconn) {
+        Farm farm =
+                new Farm(servers, 500, rate, page, 0.5, 1, leastconn, new Farm.Fault(quick, factor, 0, 0, 300), 300);
+
+        for (int seed = 0; seed < 3; seed++) {
+            assertThat(FarmRun.managed(farm, seed).adjustment())
+                    .as("seed %d", seed)
+                    .isZero();
+        }
+    }
+
+    @Test
+    void theFirstOfABrokenPairThatComesBackMendedKeepsItsWeight() {
+        aMinuteOf(server("a", 1, 1), server("b", 1, 1));
+        aMinuteOf(server("b", 1, 1));
+
+        assertThat(aMinuteOf(server("a", 1, 200), server("b", 1, 1))).isEmpty();
+    }
+
+    @Test
+    void aServerIsNoLongerSlowOnceOnlyOneOtherSaysSo() {
+        assertThat(aMinuteOf(server("a", 1, 200), server("b", 1, 1), server("c", 1, 1)))
+                .containsOnlyKeys(id("a"));
+
+        assertThat(aMinuteOf(server("a", 1, 200), server("b", 1, 1))).isEmpty();
+    }
+
+    @Test
+    void inAPairAServerThatHasBecomeSlowerStaysSlow() {
+        aMinuteOf(server("a", 1, 50), server("b", 1, 50));
+
+        for (int minute = 0; minute < 30; minute++) {
+            assertThat(aMinuteOf(server("a", 1, 250), server("b", 1, 50))).containsOnlyKeys(id("a"));
+        }
+    }
+
     @Test
     void norDoesOneThatComesBackFasterFromADeploy() {
         aMinuteOf(server("a", 1, 200), server("b", 1, 200));

@@ -135,7 +135,7 @@ class RefusalGuardTest {
 
     @Test
     void refusalsDuringAServersOutageAreNotTakenForTheBackground() {
-        RefusalGuard guard = RefusalGuard.ofAllRefusals();
+        RefusalGuard guard = new RefusalGuard(RefusalGuard.Counted.ALL);
         LoadShift none = new LoadShift(Set.of(), false, 0.1);
         LoadShift offTheFirst = new LoadShift(Set.of(second("a", 0, 0).id()), false, 0.1);
         IntStream.range(0, 18).forEach(_ -> guard.step(List.of(second("a", 6, 1), second("b", 6, 1)), none, 1));
@@ -152,7 +152,7 @@ class RefusalGuardTest {
 
     @Test
     void aServerThatRestartsDuringItsWaitStillKeepsItsLoad() {
-        RefusalGuard guard = RefusalGuard.ofAllRefusals();
+        RefusalGuard guard = new RefusalGuard(RefusalGuard.Counted.ALL);
         LoadShift none = new LoadShift(Set.of(), false, 0.1);
         LoadShift offTheFirst = new LoadShift(Set.of(second("a", 0, 0).id()), false, 0.1);
         IntStream.range(0, 18).forEach(_ -> guard.step(List.of(second("a", 6, 0), second("b", 6, 0)), none, 1));
@@ -177,7 +177,7 @@ class RefusalGuardTest {
     }
 
     private static boolean undoesAtOnce(int errorsBefore, int errorsAfter) {
-        RefusalGuard guard = RefusalGuard.ofServerErrors();
+        RefusalGuard guard = new RefusalGuard(RefusalGuard.Counted.SERVER_ERRORS);
         LoadShift none = new LoadShift(Set.of(), false, 0.1);
         LoadShift offTheFirst = new LoadShift(Set.of(second("a", 0, 0).id()), false, 0.1);
         IntStream.range(0, 18)

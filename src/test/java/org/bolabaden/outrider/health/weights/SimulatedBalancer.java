@@ -14,7 +14,7 @@ import org.bolabaden.outrider.support.observe.ResponseTimes;
 /** A HAProxy as far as weights go, with its rounded sliding means, and the controller that reads them. */
 final class SimulatedBalancer {
     static final WeightController.Rules DEFAULTS =
-            new WeightController.Rules(Optional.of(LoadBalancingSettings.LatencyWeights.DEFAULT.floor()), true);
+            new WeightController.Rules(Optional.of(LoadBalancingSettings.LatencyWeights.DEFAULT.floor()), true, true);
 
     private final WeightController controller = new WeightController();
     private final List<Server> servers;

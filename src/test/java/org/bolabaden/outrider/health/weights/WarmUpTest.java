@@ -13,10 +13,12 @@ import org.bolabaden.outrider.config.registry.values.Percent;
 import org.bolabaden.outrider.support.observe.ResponseTimes;
 import org.junit.jupiter.api.Test;
 
-/** Two servers with pages of 10 ms share 40 requests a second. The first restarts at second 20, and then takes 200 ms. */
+/** Three servers with pages of 10 ms share 60 requests a second. The first restarts at second 20, and then takes 200 ms. */
 class WarmUpTest {
     private static final BackendId ONE = TestBackends.peer("shop", "one", 80).id();
     private static final BackendId TWO = TestBackends.peer("shop", "two", 80).id();
+    private static final BackendId THREE =
+            TestBackends.peer("shop", "three", 80).id();
 
     /** Returns the first server's share in each second, if so many requests halve its misses. */
     private static List<Integer> shares(boolean restarts, double halfLife) {
@@ -24,17 +26,18 @@ class WarmUpTest {
         List<Integer> shares = new ArrayList<>(List.of(100));
         long warmedBy = 0;
         for (int second = 1; second <= 300; second++) {
-            long own = Math.max(1, Math.round(40.0 * shares.getLast() / (100 + shares.getLast())));
+            long own = Math.max(1, Math.round(60.0 * shares.getLast() / (200 + shares.getLast())));
             warmedBy += second > 20 ? own : 0;
             double time = 0.01 + (second > 20 ? 0.19 * Math.pow(0.5, warmedBy / halfLife) : 0);
             List<ServerTrafficSample> samples = restarts && second == 20
-                    ? List.of(sample(TWO, 40, 0.01))
-                    : List.of(sample(ONE, own, time), sample(TWO, 40 - own, 0.01));
+                    ? List.of(sample(TWO, 30, 0.01), sample(THREE, 30, 0.01))
+                    : List.of(
+                            sample(ONE, own, time), sample(TWO, 30 - own / 2, 0.01), sample(THREE, 30 - own / 2, 0.01));
             ReducedWeight lowered = controller
                     .step(
                             samples,
                             Set.of(),
-                            new WeightController.Rules(Optional.of(new Percent(1)), true),
+                            new WeightController.Rules(Optional.of(new Percent(1)), true, false),
                             LocalQueueingEvidence.UNWATCHED,
                             Duration.ofSeconds(1),
                             Duration.ZERO)

@@ -23,6 +23,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class WeightControllerTest {
     private static final BackendId ONE = TestBackends.peer("shop", "one", 80).id();
     private static final BackendId TWO = TestBackends.peer("shop", "two", 80).id();
+    private static final BackendId THREE =
+            TestBackends.peer("shop", "three", 80).id();
 
     /** Four servers with pages of 80 ms. The fault lasts from second 10 to 50. */
     private static Farm farm(int workers, int hit, double factor, double failing) {
@@ -157,9 +159,10 @@ class WeightControllerTest {
     @Test
     void theFloorHoldsAndTheReasonHasBothTimes() {
         assertThat(afterAMinute(
-                        new WeightController.Rules(Optional.of(new Percent(25)), true),
+                        new WeightController.Rules(Optional.of(new Percent(25)), true, false),
                         hundred(ONE, 0.26, 0, 0),
-                        hundred(TWO, 0.052, 0, 0)))
+                        hundred(TWO, 0.052, 0, 0),
+                        hundred(THREE, 0.052, 0, 0)))
                 .extractingFromEntries(
                         Map.Entry::getKey,
                         one -> one.getValue().percent(),
@@ -169,7 +172,7 @@ class WeightControllerTest {
 
     @Test
     void refusalsThatWereRetriedElsewhereUndoAShiftToo() {
-        var rules = new WeightController.Rules(Optional.of(new Percent(2)), true);
+        var rules = new WeightController.Rules(Optional.of(new Percent(2)), true, false);
         var refusing = new ServerTrafficSample(
                 TWO, 100, false, false, Optional.empty(), 100, 0, 12, 0, new ResponseTimes(100, 0, 5, 0), 0);
         WeightController controller = new WeightController();
@@ -198,10 +201,14 @@ class WeightControllerTest {
     void whatIsSwitchedOffCostsNoWeight() {
         ServerTrafficSample well = hundred(TWO, 0.05, 0, 0);
 
-        assertThat(afterAMinute(new WeightController.Rules(Optional.empty(), true), hundred(ONE, 0.5, 0, 0), well))
+        assertThat(afterAMinute(
+                        new WeightController.Rules(Optional.empty(), true, false),
+                        hundred(ONE, 0.5, 0, 0),
+                        well,
+                        hundred(THREE, 0.05, 0, 0)))
                 .isEmpty();
         assertThat(afterAMinute(
-                        new WeightController.Rules(Optional.of(new Percent(2)), false),
+                        new WeightController.Rules(Optional.of(new Percent(2)), false, false),
                         hundred(ONE, 0.05, 20, 0),
                         well))
                 .isEmpty();

@@ -107,7 +107,7 @@ class TightRateLimitTest {
 
     @Test
     void aRestartBringsNoSecondTryUntilFiveMinutesHavePassed() {
-        SimulatedPool pool = limited(1, 2, 429, 0.03, 0);
+        SimulatedPool pool = limited(1, 3, 429, 0.03, 0);
         pool.server(0).slowdown = 8;
         pool.clock.run(30);
         int oneTry = pool.proxy.refused;

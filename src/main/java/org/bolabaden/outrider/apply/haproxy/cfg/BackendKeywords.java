@@ -25,8 +25,8 @@ public final class BackendKeywords {
         OTHER_PATH,
         /** Clients do not go to the server's own address. */
         OTHER_DESTINATION,
-        /** HAProxy may send a mail for each change of a server's state. */
-        SENDS_MAIL,
+        /** HAProxy sends a mail or begins a slow start whenever a server takes clients again. */
+        FOLLOWS_EACH_RETURN,
         UNKNOWN
     }
 
@@ -35,7 +35,7 @@ public final class BackendKeywords {
             "cookie persist stick use-server option/prefer-last-server",
             Effect.OTHER_PATH,
             "source",
-            Effect.SENDS_MAIL,
+            Effect.FOLLOWS_EACH_RETURN,
             "email-alert",
             Effect.OTHER_DESTINATION,
             "dispatch transparent option/transparent action/set-dst action/set-dst-port",
@@ -84,6 +84,8 @@ public final class BackendKeywords {
             "check-via-socks4 interface= namespace= socks4= source= usesrc=",
             Effect.OTHER_DESTINATION,
             "redir=",
+            Effect.FOLLOWS_EACH_RETURN,
+            "slowstart=",
             Effect.NONE,
             """
             addr= agent-addr= agent-check agent-inter= agent-port= agent-send= allow-0rtt alpn= backup ca-file= cc= check check-alpn=
@@ -95,7 +97,7 @@ public final class BackendKeywords {
             no-send-proxy-v2-ssl-cn no-sni-auto no-ssl no-ssl-reuse no-sslv3 no-tfo no-tls-tickets no-tlsv10 no-tlsv11 no-tlsv12 no-tlsv13
             non-stick npn= observe= on-error= pool-conn-name= pool-low-conn= pool-max-conn= pool-purge-delay= port= proto=
             proxy-v2-options= quic-cc-algo= renegotiate resolve-net= resolve-opts= resolve-prefer= resolvers= rise= send-proxy
-            send-proxy-v2 send-proxy-v2-ssl send-proxy-v2-ssl-cn set-proxy-v2-tlv-fmt= shard= sigalgs= slowstart= sni= sni-auto ssl
+            send-proxy-v2 send-proxy-v2-ssl send-proxy-v2-ssl-cn set-proxy-v2-tlv-fmt= shard= sigalgs= sni= sni-auto ssl
             ssl-max-ver= ssl-min-ver= ssl-reuse stick strict-maxconn tcp-md5sig= tcp-ut= tfo tls-tickets track= verify= verifyhost=
             weight= ws="""));
 

@@ -112,6 +112,9 @@ public final class ActionPolicy {
             if (backendServers.stream().anyMatch(server -> isActive(server) && !server.checkConfigured())) {
                 limitRests("no 'check' would end a rest after a crash of Outrider's");
             }
+            if (!file.complete()) {
+                limitRests("it may have a 'slowstart' that Outrider cannot see");
+            }
             return limits;
         }
 
@@ -140,7 +143,7 @@ public final class ActionPolicy {
                 case OTHER_PATH ->
                     limit(Kind.UNSAFE_REMOVAL, "with " + quoted + " HAProxy takes another path to the servers");
                 case OTHER_DESTINATION -> limit(Kind.UNSAFE, quoted + " sends clients to another address");
-                case SENDS_MAIL -> limitRests(quoted + " would report each rest");
+                case FOLLOWS_EACH_RETURN -> limitRests(quoted + " would act on each rest");
                 case UNKNOWN -> limit(Kind.UNSAFE, "Outrider does not know " + quoted);
                 case NONE -> {}
             }

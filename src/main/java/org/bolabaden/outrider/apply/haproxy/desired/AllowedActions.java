@@ -51,18 +51,12 @@ public record AllowedActions(List<ActionLimit> limits, ActionChoices choices) {
                                 kind -> kind == ActionLimit.Kind.UNSAFE || kind == ActionLimit.Kind.CONTESTED_WEIGHTS);
     }
 
-    /** A rest is a weight in effect, and a removal for as long as it lasts. */
+    /**
+     * A rest is a weight in effect, and a removal every few seconds. An opt-in accepts the cost of one removal for each
+     * outage, so it allows no rests.
+     */
     public boolean allowsRests() {
-        return allows(BackendAction.WEIGHTS)
-                && allows(BackendAction.EJECT)
-                && againstRests().isEmpty();
-    }
-
-    private Optional<String> againstRests() {
-        return limits.stream()
-                .filter(limit -> limit.kind() == ActionLimit.Kind.NO_RESTS)
-                .map(ActionLimit::reason)
-                .findFirst();
+        return limits.isEmpty() && allows(BackendAction.WEIGHTS) && allows(BackendAction.EJECT);
     }
 
     /** Returns why the action is not allowed; empty if it is. */
@@ -96,10 +90,10 @@ public record AllowedActions(List<ActionLimit> limits, ActionChoices choices) {
                 .append(actions.stream().map(BackendAction::noun).collect(Collectors.joining(" or ")))
                 .append(", because ")
                 .append(reason));
-        againstRests()
-                .filter(_ -> allows(BackendAction.WEIGHTS) && allows(BackendAction.EJECT))
-                .ifPresent(reason ->
-                        line.append("; an idle server keeps its turn, because ").append(reason));
+        if (!limits.isEmpty() && limits.getFirst().kind() == ActionLimit.Kind.NO_RESTS) {
+            line.append("; an idle server keeps its turn, because ")
+                    .append(limits.getFirst().reason());
+        }
         return line.toString();
     }
 

@@ -23,7 +23,6 @@ import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.values.Weight;
-import org.bolabaden.outrider.health.weights.ReducedWeight;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
@@ -53,8 +52,6 @@ public record DesiredState(List<Pool> pools) {
      * @param unlisted the weights of a hand-written backend's other servers, which keep their shares when the pool is
      *     scaled
      * @param actions what the backend allows; empty if Outrider renders it
-     * @param rests the servers that take clients only for that part of the time, because {@code leastconn} gives an idle
-     *     server its turn at any weight
      */
     public record Pool(
             List<Server> servers,
@@ -62,10 +59,9 @@ public record DesiredState(List<Pool> pools) {
             boolean singlePrimary,
             boolean handWritten,
             Map<ServerRef, Weight> unlisted,
-            Optional<AllowedActions> actions,
-            Map<ServerRef, ReducedWeight> rests) {
+            Optional<AllowedActions> actions) {
         public Pool(List<Server> servers, List<ServerRef> surplus, boolean singlePrimary, boolean handWritten) {
-            this(servers, surplus, singlePrimary, handWritten, Map.of(), Optional.empty(), Map.of());
+            this(servers, surplus, singlePrimary, handWritten, Map.of(), Optional.empty());
         }
 
         public Pool {
@@ -256,14 +252,7 @@ public record DesiredState(List<Pool> pools) {
                     || !(followed
                             || ofUser
                             || HandWrittenBackendWeightPolicy.is(found.values(), asksMoreThanOurs(service, backend)))) {
-                return new Pool(
-                        servers,
-                        leftOver,
-                        service.singlePrimary(),
-                        followed,
-                        Map.of(),
-                        Optional.empty(),
-                        rests(found, backend));
+                return new Pool(servers, leftOver, service.singlePrimary(), followed);
             }
             List<ServerState> all = serversByBackend.getOrDefault(backend, List.of());
             ProxyStats whole = actual.backendStats().get(backend);
@@ -295,22 +284,7 @@ public record DesiredState(List<Pool> pools) {
                             .filter(ref ->
                                     !service.singlePrimary() && !found.containsKey(ref) && !leftOver.contains(ref))
                             .collect(Collectors.toMap(ref -> ref, weightPolicy::weight)),
-                    actions,
-                    actions.filter(allowed -> !allowed.allowsRests()).isPresent() ? Map.of() : rests(found, backend));
-        }
-
-        private Map<ServerRef, ReducedWeight> rests(Map<ServerRef, Found> found, String backend) {
-            Map<ServerRef, ReducedWeight> rests = new HashMap<>();
-            if (ActionPolicy.goesByIdleness(actual.backendStats().get(backend))) {
-                found.forEach((ref, server) -> server.plan()
-                        .share()
-                        .filter(share -> share.spared().isPresent()
-                                && server.plan().serving()
-                                && server.state().checkEnabled()
-                                && !server.backup())
-                        .ifPresent(share -> rests.put(ref, share)));
-            }
-            return rests;
+                    actions);
         }
 
         /** Returns true if the plan would leave a backend's clients to its {@code backup}. */

@@ -118,6 +118,6 @@ final class LastServerGuard {
                 .filter(ref -> !awaited
                         || actual.server(ref).filter(ServerState::serving).isEmpty())
                 .toList();
-        return new Pool(servers, surplus, false, pool.handWritten(), pool.unlisted(), pool.actions(), Map.of());
+        return new Pool(servers, surplus, false, pool.handWritten(), pool.unlisted(), pool.actions());
     }
 }

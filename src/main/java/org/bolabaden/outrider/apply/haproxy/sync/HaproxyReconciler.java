@@ -52,6 +52,7 @@ final class HaproxyReconciler {
     private final PrimarySwitchDetector switches = new PrimarySwitchDetector();
     private final HealthCheckTypeDetector checks = new HealthCheckTypeDetector();
     private final ServerRecords records = new ServerRecords();
+    private final Rests rests = new Rests();
     private final CommandSender sender;
     private final DriftDetector drift;
     private final HaproxyConfigLocator locator;
@@ -246,6 +247,7 @@ final class HaproxyReconciler {
                 records.settled(reading(state));
                 overrides.ifPresent(saved -> saved.save(records.handWritten()));
                 lastSnapshot = settled(plan, desired, state);
+                rests.follow(lastSnapshot);
                 return new Outcome(sent, todo.isEmpty(), refused);
             }
             if (round > 0) {
@@ -388,15 +390,13 @@ final class HaproxyReconciler {
         if (last == null || !restsServers()) {
             return true;
         }
-        Optional<List<ServerState>> rows = socket.stateTables().rows(last.worker(), records.withRests());
-        if (rows.isPresent()) {
-            socket.send(records.glanced(rows.get(), last, ticker.nanos()));
-        }
+        Optional<List<ServerState>> rows = socket.stateTables().rows(last.worker(), rests.backends());
+        socket.send(rests.glanced(rows.orElse(List.of()), last, ticker.nanos()));
         return rows.isPresent();
     }
 
     boolean restsServers() {
-        return !records.withRests().isEmpty();
+        return !rests.backends().isEmpty();
     }
 
     /** Returns true while a hand-written server is kept out, which takes renewals and which a reload would end. */

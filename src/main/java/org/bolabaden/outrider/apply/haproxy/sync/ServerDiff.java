@@ -156,12 +156,6 @@ final class ServerDiff {
                 && !pool.handWritten()) {
             phases.prepare.add(new EnableHealth(server.ref()));
         }
-        if (server.ready()
-                && now.resting()
-                && !pool.rests().containsKey(now.ref())
-                && constraints.of(now).standing() instanceof Standing.Resting) {
-            phases.in.add(new HealthUp(now.ref()));
-        }
         if (pool.handWritten() && !isRenderedPrimary(pool, now)) {
             handWritten(server, now, phases, pool.singlePrimary());
         } else if (server.ready()) {

@@ -4,7 +4,6 @@ import java.util.Optional;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.health.weights.ReducedWeight;
 
 /** Something that may change a {@link ServerRecord}. {@link ServerTransitions} has the table. */
 sealed interface ServerEvent {
@@ -55,13 +54,6 @@ sealed interface ServerEvent {
 
     /** A held server beside a primary was found serving. */
     record CameUp(long renewedAt, long nanos) implements ServerEvent {}
-
-    /**
-     * The backend of a server that is to rest was read.
-     *
-     * @param anotherServes whether an active server with more than such a share takes clients
-     */
-    record Glanced(ServerState now, ReducedWeight share, boolean anotherServes, long nanos) implements ServerEvent {}
 
     /** The holds are being renewed. */
     record Renewed(long nanos) implements ServerEvent {}

@@ -1,7 +1,6 @@
 package org.bolabaden.outrider.apply.haproxy.sync;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -21,7 +20,6 @@ import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
-import org.bolabaden.outrider.health.weights.ReducedWeight;
 import org.bolabaden.outrider.support.observe.MemoizedResult;
 
 /**
@@ -36,7 +34,6 @@ final class ServerRecords {
     private Map<ServerRef, ServerView.Planned> planned = Map.of();
     // The servers that have a hold, in the plan's order.
     private List<ServerRef> held = List.of();
-    private Map<ServerRef, ReducedWeight> rests = Map.of();
     private long renewedAt;
 
     ServerRecord of(ServerRef server) {
@@ -189,9 +186,6 @@ final class ServerRecords {
                         foreignWeights(reading.actual()).stream())
                 .toList();
         tell(further, server -> new ServerEvent.Settled(view(server, reading)));
-        rests = new HashMap<>();
-        planned.forEach((server, one) ->
-                Optional.ofNullable(one.pool().rests().get(server)).ifPresent(share -> rests.put(server, share)));
         held = planned.keySet().stream()
                 .filter(server -> !of(server).hold().equals(Hold.NONE))
                 .toList();
@@ -241,35 +235,6 @@ final class ServerRecords {
                 .filter(server -> of(server).hold().renewed())
                 .<RuntimeApiCommand>map(RuntimeApiCommand.HealthDown::new)
                 .toList();
-    }
-
-    /** Returns the backends that have a server with {@link Rests}. */
-    Set<String> withRests() {
-        return rests.keySet().stream().map(ServerRef::backend).collect(Collectors.toSet());
-    }
-
-    /** Takes the rows of those backends, and returns the commands that begin and end the rests. */
-    List<RuntimeApiCommand> glanced(List<ServerState> rows, ActualState last, long nanos) {
-        Set<String> served = rows.stream()
-                .filter(now -> now.serving()
-                        && !now.stopping()
-                        && !now.resting()
-                        && !last.backup(now.ref())
-                        && !rests.containsKey(now.ref()))
-                .map(now -> now.ref().backend())
-                .collect(Collectors.toSet());
-        List<RuntimeApiCommand> commands = new ArrayList<>();
-        for (ServerState now : rows) {
-            ReducedWeight share = rests.get(now.ref());
-            if (share != null) {
-                take(
-                        now.ref(),
-                        new ServerEvent.Glanced(
-                                now, share, served.contains(now.ref().backend()), nanos));
-                Rests.command(of(now.ref()).standing(), now).ifPresent(commands::add);
-            }
-        }
-        return commands;
     }
 
     /** Returns the commands that end the holds which would outlast Outrider. */

@@ -26,18 +26,6 @@ import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
  * any        up                                                 Plain      sent
  * </pre>
  *
- * <p>A server with next to no share under {@code leastconn} has its {@link Rests}, which each glance at it moves on:
- *
- * <pre>
- * standing   the reading                                        next       command
- * any        down, drained, in maintenance or asking to stop    Plain
- * any        no other server takes clients                      Trying     health up
- * Resting    its check has ended the rest, or 3 s have passed   Trying     health up
- * Plain      its check passes                                   Resting    health stopping
- * Trying     its share of the time is over, its check passes    Resting    health stopping
- * Resting    the plan has a larger share for it                 Plain      health up
- * </pre>
- *
  * <p>The other parts change like this:
  *
  * <pre>
@@ -90,7 +78,6 @@ final class ServerTransitions {
             case ServerEvent.Tracks _ -> record.with(check.tracking());
             case ServerEvent.Settled(var view) -> settled(record.with(Hold.NONE), view);
             case ServerEvent.CameUp(long renewedAt, long nanos) -> record.with(check.foundUp(renewedAt, nanos));
-            case ServerEvent.Glanced glance -> record.with(Rests.next(record.standing(), glance));
             case ServerEvent.Renewed(long nanos) ->
                 record.with(check.renewed(record.hold().renewed(), nanos));
         };
@@ -102,24 +89,9 @@ final class ServerTransitions {
                         planned.pool().handWritten() && !planned.pool().singlePrimary() && !view.isRendered())
                 .flatMap(planned -> view.state().map(now -> inUsersPool(record, view, planned.server(), now)))
                 .orElseGet(() -> record.with(new Standing.Plain()));
-        if (!(next.standing() instanceof Standing.Plain)) {
-            return next;
-        }
-        return next.with(next.check().markedDown(OptionalLong.empty()))
-                .with(keepsItsRests(record.standing(), view) ? record.standing() : new Standing.Plain());
-    }
-
-    /** A rest that the plan no longer asks for stays on record until it has been ended. */
-    private static boolean keepsItsRests(Standing standing, ServerView view) {
-        boolean planned = view.planned()
-                .filter(one -> one.pool().rests().containsKey(view.ref()))
-                .isPresent();
-        return switch (standing) {
-            case Standing.Resting _ ->
-                planned || view.state().filter(ServerState::resting).isPresent();
-            case Standing.Trying _ -> planned;
-            default -> false;
-        };
+        return next.standing() instanceof Standing.Plain
+                ? next.with(next.check().markedDown(OptionalLong.empty()))
+                : next;
     }
 
     private static ServerRecord inUsersPool(

@@ -30,12 +30,6 @@ sealed interface Standing {
     /** The operator has set it up. HAProxy's check decides for the rest of that outage. */
     record SetUp() implements Standing {}
 
-    /** The balancer passes the server over, because it has next to no share. */
-    record Resting(long nanos) implements Standing {}
-
-    /** The server gets clients between two rests, whose responses show whether it has recovered. */
-    record Trying(long until) implements Standing {}
-
     /** Returns true if the operator has brought the server back while the plan wants it out. */
     default boolean isBroughtBack() {
         return this instanceof SetReady || this instanceof SetUp;

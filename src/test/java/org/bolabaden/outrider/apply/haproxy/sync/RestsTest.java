@@ -43,9 +43,13 @@ class RestsTest {
                 "balance leastconn",
                 String.join("\n", lines),
                 "server one 127.0.0.1:" + application.port() + " " + options,
-                "server two 127.0.0.1:2 " + SELDOM);
+                "server two 127.0.0.1:2 " + SELDOM,
+                "server three 127.0.0.1:3 " + SELDOM);
         await().until(() -> !one().checkEnabled() || one().lastCheck() == ServerState.LastCheck.PASSED);
-        pool.apply(Plans.service("pool").spared(HOST, application.port(), 10).ready(HOST, 2));
+        pool.apply(Plans.service("pool")
+                .spared(HOST, application.port(), 10)
+                .ready(HOST, 2)
+                .ready(HOST, 3));
         pool.glance(GLANCE);
     }
 
@@ -92,15 +96,21 @@ class RestsTest {
         start(HaproxyVersion.V3_2, SELDOM);
         assertThat(one().resting()).isTrue();
 
-        pool.apply(Plans.service("pool").lowered(HOST, application.port(), 40).ready(HOST, 2));
+        pool.apply(Plans.service("pool")
+                .lowered(HOST, application.port(), 40)
+                .ready(HOST, 2)
+                .ready(HOST, 3));
+        pool.glance(Duration.ZERO);
 
         assertThat(one().resting()).isFalse();
     }
 
-    @Test
-    void itServesAsSoonAsNoOtherServerDoes() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"health down", "state drain"})
+    void itServesAsSoonAsOnlyOneOtherServerDoes(String command) throws IOException {
         start(HaproxyVersion.V3_2, SELDOM);
-        pool.haproxy.byHand("set server pool/two health down");
+        assertThat(one().resting()).isTrue();
+        pool.haproxy.byHand("set server pool/two " + command);
 
         for (int glance = 0; glance < 3; glance++) {
             pool.glance(GLANCE);
@@ -124,6 +134,8 @@ class RestsTest {
     @CsvSource(delimiter = '|', textBlock = """
         ''              | ''                                  | an idle server keeps its turn, because no 'check'
         check inter 10m | email-alert level notice            | an idle server keeps its turn, because 'email-alert'
+        check inter 10m | default-server slowstart 100s       | an idle server keeps its turn, because 'slowstart'
+        check slowstart 9s | ''                               | an idle server keeps its turn, because 'slowstart'
         check inter 10m | http-request deny if { nbsrv lt 2 } | a rule with 'nbsrv'
         """)
     void itDoesNotRestWhereThatCouldDoHarm(String options, String line, String reason) throws IOException {
