@@ -67,7 +67,8 @@ record RouterPriorities(
         if (route.isClaimedBy(self) || localOnly.length > 0 || isKeptLocal(rule, claimed)) {
             return RouterPriorityArithmetic.below(IntStream.of(localOnly).reduce(claimed, Math::min));
         }
-        if (tiesWithCatchAll(claimed) && canRise(route, claimed)) {
+        // A one-at-a-time copy must not serve when it starts, so it is expected with the priority of the others.
+if ((route.copyPolicy().standsIn() || tiesWithCatchAll(claimed)) && canRise(route, claimed)) {
             return RouterPriorityArithmetic.above(claimed);
         }
         // A name below a pattern may have the next lower number.
@@ -193,19 +194,14 @@ record RouterPriorities(
 
     /**
      * Returns the priority of the local container's router for the route. It is empty if there is none, or if the
-     * container is no copy of the owners' containers, so that its clients must not go there. A {@code one-at-a-time} copy
-     * must not serve when it starts, so it is expected with the priority of the others.
+     * container is no copy of the owners' containers, so that its clients must not go there.
      */
     private Optional<Integer> served(FleetWideRoute route) {
         return own(route)
                 .filter(label -> !route.apart().containsKey(self)
                         && (route.owners().containsKey(self) || label.isOfTheSame(route.route())))
                 .flatMap(label -> label.variant(scheme))
-                .map(OwnerRouter::priority)
-                .or(() -> claims(route)
-                        .boxed()
-                        .filter(_ -> route.copyPolicy().standsIn() && !route.isClaimedBy(self))
-                        .max(Integer::compare));
+                .map(OwnerRouter::priority);
     }
 
     /**

@@ -114,7 +114,12 @@ class RouterPrioritiesNeighboursTest {
     }
 
     @Test
-    void noRouterRisesToThePriorityOfARouterWithAnUnknownRule() {
+void aStandbyIsOutrankedBeforeItStarts() {
+assertThat(ranking(node1(), node2(TestRoutes.inTurn(PAGES, NOW))).below()).isEqualTo(11);
+}
+
+@Test
+void noRouterRisesToThePriorityOfARouterWithAnUnknownRule() {
         WildcardRouter unreadable = new WildcardRouter("odd@file", Optional.empty(), 11, EntryPointScheme.HTTPS);
 
         assertThat(ranking(node1(PAGES).catching(unreadable), node2(PAGES)).above())
