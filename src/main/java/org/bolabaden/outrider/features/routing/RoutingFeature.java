@@ -125,12 +125,7 @@ public record RoutingFeature(
                     "Set api.listen in watcher.yaml to this node's private address and port,"
                             + " and restart Outrider.");
         }
-        found.failure(
-                CauseKind.HOP,
-                discoveryLoop.view().hopFault(),
-                "this node does not serve all sites of the other nodes",
-                "'outrider discovered' shows how requests are forwarded to each node, and the host names that"
-                        + " are not served here.");
+        discoveryLoop.view().hopFault(found.now()).ifPresent(found::failure);
         found.failure(
                 CauseKind.EDGE,
                 discovery.refused().stream().findFirst(),

@@ -30,10 +30,13 @@ import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredServicesMergeResult;
 import org.bolabaden.outrider.fleet.discovery.services.FleetWideRoute;
 import org.bolabaden.outrider.fleet.discovery.services.HealthCheckRateLimit;
+import org.bolabaden.outrider.fleet.discovery.services.RefusedPeerRoute;
 import org.bolabaden.outrider.fleet.discovery.services.RejectedHostClaimHandler;
 import org.bolabaden.outrider.fleet.discovery.services.RouteEvents;
 import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.observe.Event;
 
 /**
@@ -150,10 +153,11 @@ public record ConfigWithDiscoveredServices(
 
     /**
      * Returns why the hop keeps this node's clients from a running copy on another node; empty if it keeps them from none.
+     * A site that this node refuses for that reason is down here.
      *
      * @param expected tells whether this node should serve a node's copy of a host
      */
-    public Optional<String> hopFault(BiPredicate<NodeName, String> expected) {
+    public Optional<Cause> hopFault(BiPredicate<NodeName, String> expected, Instant now) {
         Stream<String> ofNodes = hops().stream()
                 .filter(hop -> hop.kind() == HopToPeerEntryPoint.Kind.NONE)
                 .filter(hop -> Objects.requireNonNull(choices.routesByNode().get(hop.node())).routes().stream()
@@ -162,11 +166,25 @@ public record ConfigWithDiscoveredServices(
                         .anyMatch(
                                 route -> expected.test(hop.node(), route.host().text())))
                 .map(HopToPeerEntryPoint::reason);
-        Stream<String> ofRoutes = shared.unserved().stream()
+        List<RefusedPeerRoute> refused = shared.unserved().stream()
                 .filter(route -> route.byHop()
                         && expected.test(route.node(), route.requests().host().text()))
-                .map(route -> route.requests().host() + ": " + route.reason());
-        return Stream.concat(ofNodes, ofRoutes).findFirst();
+                .toList();
+        List<String> down = refused.stream()
+                .map(route -> route.requests().host().text())
+                .distinct()
+                .toList();
+        return Stream.concat(
+                        ofNodes, refused.stream().map(route -> route.requests().host() + ": " + route.reason()))
+                .findFirst()
+                .map(why -> Cause.ofConfiguration(
+                                CauseKind.HOP,
+                                "",
+                                "this node does not serve all sites of the other nodes",
+                                why,
+                                "'outrider discovered' shows how requests are forwarded to each node, and the host names that are not served here.",
+                                now)
+                        .as(down.isEmpty() ? Condition.TROUBLE : Condition.DOWN, down));
     }
 
     /** Returns the backends of known routes whose owners have changed. Their next regular check may be far off. */

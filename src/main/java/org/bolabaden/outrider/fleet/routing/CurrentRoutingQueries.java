@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.fleet.routing;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices.NotReached;
+import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 import org.bolabaden.outrider.support.observe.MemoizedResult;
 
@@ -131,8 +133,8 @@ public final class CurrentRoutingQueries {
     }
 
     /** Returns why the hop keeps this node's clients from a site; empty if it does not. */
-    public Optional<String> hopFault() {
-        return routing.get().hopFault();
+    public Optional<Cause> hopFault(Instant now) {
+        return routing.get().hopFault(now);
     }
 
     /** Returns this node's hop to its own Traefik; empty without discovery. */

@@ -46,8 +46,8 @@ public record RoutingDecision(
     }
 
     /** Returns why the hop keeps this node's clients from a site that it does not withhold. */
-    Optional<String> hopFault() {
-        return state().flatMap(state -> state.hopFault((owner, host) -> !exposure.withholds(owner, host, false)));
+    Optional<Cause> hopFault(Instant now) {
+        return state().flatMap(state -> state.hopFault((owner, host) -> !exposure.withholds(owner, host, false), now));
     }
 
     Optional<ConfigWithDiscoveredServices> state() {

@@ -176,9 +176,10 @@ class PrivateSitesTest {
                 .decides(NOW);
 
         if (fault == null) {
-            assertThat(decision.hopFault()).isEmpty();
+            assertThat(decision.hopFault(NOW)).isEmpty();
         } else {
-            assertThat(decision.hopFault().orElseThrow()).contains(fault);
+            assertThat(decision.hopFault(NOW).orElseThrow().why()).contains(fault);
+            assertThat(decision.hopFault(NOW).orElseThrow().down()).containsExactly("shop.example.org");
         }
     }
 

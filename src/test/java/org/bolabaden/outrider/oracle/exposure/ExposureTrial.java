@@ -167,11 +167,8 @@ final class ExposureTrial implements AutoCloseable {
     }
 
     private boolean isWayBroken(Visit visit) {
-        boolean dead = round.wiring().hasHaproxy()
+        return round.wiring().hasHaproxy()
                 && !fleet.fleet().node(visit.node()).haproxy().isRunning();
-        return dead
-                || nodes(Place.UNTRUSTING::equals)
-                        .anyMatch(node -> visit.site().copyOn(node).isPresent());
     }
 
     /** Waits a moment, unless that time has come. */

@@ -68,7 +68,7 @@ record RouterPriorities(
             return RouterPriorityArithmetic.below(IntStream.of(localOnly).reduce(claimed, Math::min));
         }
         // A one-at-a-time copy must not serve when it starts, so it is expected with the priority of the others.
-if ((route.copyPolicy().standsIn() || tiesWithCatchAll(claimed)) && canRise(route, claimed)) {
+        if ((route.copyPolicy().standsIn() || tiesWithCatchAll(claimed)) && canRise(route, claimed)) {
             return RouterPriorityArithmetic.above(claimed);
         }
         // A name below a pattern may have the next lower number.

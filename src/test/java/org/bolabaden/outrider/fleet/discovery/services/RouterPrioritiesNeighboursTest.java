@@ -114,12 +114,13 @@ class RouterPrioritiesNeighboursTest {
     }
 
     @Test
-void aStandbyIsOutrankedBeforeItStarts() {
-assertThat(ranking(node1(), node2(TestRoutes.inTurn(PAGES, NOW))).below()).isEqualTo(11);
-}
+    void aStandbyIsOutrankedBeforeItStarts() {
+        assertThat(ranking(node1(), node2(TestRoutes.inTurn(PAGES, NOW))).below())
+                .isEqualTo(11);
+    }
 
-@Test
-void noRouterRisesToThePriorityOfARouterWithAnUnknownRule() {
+    @Test
+    void noRouterRisesToThePriorityOfARouterWithAnUnknownRule() {
         WildcardRouter unreadable = new WildcardRouter("odd@file", Optional.empty(), 11, EntryPointScheme.HTTPS);
 
         assertThat(ranking(node1(PAGES).catching(unreadable), node2(PAGES)).above())
