@@ -73,10 +73,13 @@ record Comparison(Path directory, int atOnce) {
                 .ifPresent(harm -> System.out.printf(
                         "%d/%d harms clients within the documented limits: %s%n",
                         scenario.seed(), history.backend.number(), harm)));
-        System.out.println("%s: %d backends, %d findings, %.0f s, %d pauses; requests: %s"
+        System.out.println("%s: %d backends, %d with rests, %d findings, %.0f s, %d pauses; requests: %s"
                 .formatted(
                         scenario,
                         histories.size(),
+                        histories.stream()
+                                .filter(history -> !history.rests.isEmpty())
+                                .count(),
                         findings.size(),
                         histories.getFirst().round.now(),
                         histories.getFirst().round.pauses.size(),

@@ -143,8 +143,9 @@ class FollowedPoolsIT {
     }
 
     @Test
-    void aSlowServerLosesWeight() {
-        try (Regulars _ = clients("slow")) {
+    void aServerOfAPairThatBecomesSlowLosesWeight() {
+        try (Regulars clients = clients("slow")) {
+            assertThat(clients.latest(90)).containsOnly("one", "two");
             POOLS.get("slow").getFirst().latency = Duration.ofMillis(800);
 
             soon(() -> assertThat(2 * haproxy.server("slow", "one").weight())

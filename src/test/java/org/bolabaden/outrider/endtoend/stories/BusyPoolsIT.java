@@ -73,11 +73,16 @@ class BusyPoolsIT {
         fleet.services("http:\n"
                 + site("full", backend(2, 9401, "one", 1, 250), backend(2, 9402, "two", 1, 250))
                 + site("near", backend(1, 9403, "local", 1, 200), backend(2, 9404, "peer", 20, 200))
-                + site("uneven", backend(2, 9405, "slow", 20, 900), backend(2, 9406, "fast", 20, 100)));
+                + site(
+                        "uneven",
+                        backend(2, 9405, "slow", 20, 900),
+                        backend(2, 9406, "fast", 20, 100),
+                        backend(2, 9407, "fast", 20, 100)));
         fleet.start();
         for (String site : List.of("full", "near", "uneven")) {
-            eventually(
-                    () -> assertThat(service(site).findValuesAsText("passed")).containsExactly("true", "true"));
+            eventually(() -> assertThat(service(site).findValuesAsText("passed"))
+                    .hasSize(site.equals("uneven") ? 3 : 2)
+                    .containsOnly("true"));
             fleet.client(Source.STRANGER).awaitStatus(200, fleet.node(1), edge.url.formatted(site));
         }
     }
@@ -130,10 +135,10 @@ class BusyPoolsIT {
             await().atMost(Duration.ofMinutes(2))
                     .untilAsserted(() -> assertThat(uneven.latest(50))
                             .filteredOn("slow"::equals)
-                            .hasSizeBetween(1, 12));
+                            .hasSizeBetween(1, 8));
             fleet.node(1).outrider().stop();
             eventually(() ->
-                    assertThat(uneven.latest(50)).filteredOn("slow"::equals).hasSizeGreaterThan(20));
+                    assertThat(uneven.latest(50)).filteredOn("slow"::equals).hasSizeGreaterThan(13));
         }
     }
 }
