@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.health.sentinel;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.vertx.core.Vertx;
@@ -157,11 +158,12 @@ final class FollowingStage implements AutoCloseable {
     }
 
     Instant awaitOffered(RedisProcess redis) {
-        await("offered " + redis.endpoint() + " (now " + primary() + "; sentinels " + connector.sentinels()
-                        + "; servers " + connector.servers() + ")")
-                .atMost(TIMEOUT)
+        await().atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(10))
-                .until(() -> primary().offered().equals(Optional.of(id(redis))));
+                .untilAsserted(() -> assertThat(primary().offered())
+                        .as(() ->
+                                primary() + "; sentinels " + connector.sentinels() + "; servers " + connector.servers())
+                        .contains(id(redis)));
         return ((Primary.Offered) primary()).since();
     }
 

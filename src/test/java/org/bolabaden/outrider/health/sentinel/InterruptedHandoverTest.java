@@ -97,7 +97,12 @@ class InterruptedHandoverTest {
             Set<Object> kept = new HashSet<>((List<?>) primary.ask("LRANGE", "values", "0", "-1"));
             assertThat(counted)
                     .filteredOn(write -> !kept.contains(write.value()))
-                    .as("lost when %s dies at %s", killsLeader ? "the leader" : "a node", step)
+                    .as(
+                            "lost when %s dies at %s: %s%n%s",
+                            killsLeader ? "the leader" : "a node",
+                            step,
+                            nodes.getFirst().told(),
+                            Files.readString(leader.log()))
                     .isEmpty();
         } finally {
             writing = false;

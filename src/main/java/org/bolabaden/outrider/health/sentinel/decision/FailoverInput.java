@@ -43,27 +43,17 @@ record FailoverInput(
     /** A replica chosen by a leader for which {@code by} Sentinels voted in the same epoch. */
     record Voted(SentinelId leader, Epoch epoch, Optional<Endpoint> replica, int by) {}
 
-    FailoverInput(
-            SentinelQuorum quorum,
-            Map<SentinelId, Sentinel> heard,
-            LastRoleReplies roles,
-            LastPrimaryDecision lastDecision,
-            Instant now) {
-        this(quorum, heard, roles, lastDecision, now, votersAmong(heard, quorum, now));
-    }
-
-    private FailoverInput(
-            SentinelQuorum quorum,
-            Map<SentinelId, Sentinel> heard,
-            LastRoleReplies roles,
-            LastPrimaryDecision lastDecision,
-            Instant now,
-            List<Sentinel> voters) {
-        this(quorum, heard, roles, lastDecision, now, voters, namedBy(voters, quorum));
-    }
-
     static FailoverInput of(SentinelReports reports, LastPrimaryDecision lastDecision) {
-        return new FailoverInput(reports.quorum(), reports.sentinels(), reports.roles(), lastDecision, reports.at());
+        SentinelQuorum quorum = reports.quorum();
+        List<Sentinel> voters = votersAmong(reports.sentinels(), quorum, reports.at());
+        return new FailoverInput(
+                quorum,
+                reports.sentinels(),
+                reports.roles(),
+                lastDecision,
+                reports.at(),
+                voters,
+                namedBy(voters, quorum));
     }
 
     /** Returns the same reports as the input of the decision after this one. */

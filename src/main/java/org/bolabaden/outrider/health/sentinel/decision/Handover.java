@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * since another node or a person may have paused it too.
  *
  * <p>The pause holds back the Sentinels' greetings and the pings behind them. So a failover that does not get on has
- * its writes stopped once, and for less than {@code down-after-milliseconds}, which would begin another.
+ * its writes stopped for less than {@code down-after-milliseconds}, which would begin another, and again only after a
+ * promotion.
  *
  * @param old the primary that is being replaced
  * @param leaders the addresses of the Sentinels whose failover this is
@@ -49,6 +50,8 @@ public record Handover(Endpoint old, Set<Endpoint> leaders, Duration began, Dura
         SWITCHED,
         /** The old primary refuses to pause, so the proxy has to cut its sessions. */
         REFUSED,
+        /** The wait is over before a promotion, which would begin another. */
+        STALLED,
         /** The wait is over, and this failover gets no other. */
         OVER
     }
@@ -115,19 +118,20 @@ public record Handover(Endpoint old, Set<Endpoint> leaders, Duration began, Dura
         LastPrimaryDecision decision = state.lastDecision();
         Optional<Endpoint> next = decision.primary().filter(primary -> !primary.equals(old));
         boolean paused = phase == Phase.PAUSED || phase == Phase.FOLLOWING || phase == Phase.SWITCHED;
+        boolean over = phase == Phase.STALLED || phase == Phase.OVER;
         boolean due = now.minus(renewed).compareTo(RENEWAL) >= 0;
         if (next.isPresent() && (!decision.byVotes() || (phase == Phase.SWITCHED && due))) {
-            boolean demotes = paused || (phase == Phase.OVER && state.input().saysMaster(old));
+            boolean demotes = paused || (over && state.input().saysMaster(old));
             return new Step(Optional.empty(), next.filter(_ -> demotes).map(to -> new Command.Demote(to, true)));
         }
-        if (phase == Phase.OVER) {
-            return decision.is(old) && !hasEnded(state) && leaders.containsAll(leaders(state))
-                    ? Step.of(this, null)
-                    : Step.NONE;
+        List<Endpoint> promoted = promoted(state);
+        if (over) {
+            boolean goesOn = decision.is(old) && !hasEnded(state) && leaders.containsAll(leaders(state));
+            return goesOn && (phase == Phase.OVER || promoted.isEmpty()) ? Step.of(this, null) : Step.NONE;
         }
         Duration limit = limit(state, downAfter);
         if (now.minus(began).compareTo(limit) >= 0) {
-            return Step.of(in(Phase.OVER), null);
+            return Step.of(in(promoted.isEmpty() ? Phase.STALLED : Phase.OVER), null);
         }
         if (paused
                 && phase != Phase.SWITCHED
@@ -135,8 +139,8 @@ public record Handover(Endpoint old, Set<Endpoint> leaders, Duration began, Dura
                 && state.input().saysReplicaOf(old, next.get())) {
             return pausing(Phase.SWITCHED, limit, now);
         }
-        List<Endpoint> promoted = promoted(state);
-        if (phase == Phase.PAUSED && promoted.size() == 1 && isChosen(promoted.getFirst(), state)) {
+        // Two leaders that choose different replicas, or one that has died, leave the choice to the majority.
+        if (phase == Phase.PAUSED && promoted.size() == 1 && chosen(state).equals(Set.copyOf(promoted))) {
             return Step.of(in(Phase.FOLLOWING), new Command.Demote(promoted.getFirst(), false));
         }
         return due && phase != Phase.REFUSED ? pausing(phase, limit, now) : Step.of(this, null);
@@ -148,13 +152,11 @@ public record Handover(Endpoint old, Set<Endpoint> leaders, Duration began, Dura
                 .toList();
     }
 
-    /** Two leaders that choose different replicas, or one that has died, leave the choice to the majority. */
-    private boolean isChosen(Endpoint server, SentinelPrimaryState state) {
+    private static Set<Endpoint> chosen(SentinelPrimaryState state) {
         return state.input().voters().stream()
                 .filter(sentinel -> sentinel.reply().flags().contains(Flag.FAILOVER_IN_PROGRESS))
                 .flatMap(sentinel -> sentinel.chosen().stream())
-                .collect(Collectors.toSet())
-                .equals(Set.of(server));
+                .collect(Collectors.toSet());
     }
 
     /** Returns how long the writes may be stopped in all, which grows as the failover becomes certain. */
@@ -166,6 +168,11 @@ public record Handover(Endpoint old, Set<Endpoint> leaders, Duration began, Dura
         }
         if (hasEnded(state)) {
             return Duration.ZERO;
+        }
+        // A replica saves its new role before it answers again, which can take long.
+        if (chosen(state).stream()
+                .anyMatch(next -> input.saysMaster(next) || input.roles().silent(next, PAUSE))) {
+            return MAX;
         }
         Duration usual = beforePromotion(downAfter);
         return !promoted(state).isEmpty() && usual.compareTo(UNTIL_NOTICED) < 0 ? UNTIL_NOTICED : usual;
@@ -201,7 +208,7 @@ public record Handover(Endpoint old, Set<Endpoint> leaders, Duration began, Dura
         return switch (phase) {
             case ASKED, PAUSED, FOLLOWING, SWITCHED -> Optional.of(Precaution.HOLD_NEW);
             case REFUSED -> Optional.of(Precaution.HOLD_ALL);
-            case OVER -> Optional.empty();
+            case STALLED, OVER -> Optional.empty();
         };
     }
 

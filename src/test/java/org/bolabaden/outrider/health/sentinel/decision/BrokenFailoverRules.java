@@ -46,7 +46,9 @@ enum BrokenFailoverRules implements BiFunction<FailoverInput, Set<Endpoint>, Fai
             SentinelQuorum quorum =
                     roster(input, input.heard().keySet(), input.quorum().size());
             return FailoverRules.decide(
-                    new FailoverInput(quorum, input.heard(), input.roles(), input.lastDecision(), input.now()), listed);
+                    FailoverInput.of(
+                            new SentinelReports(input.heard(), Map.of(), input.roles(), quorum), input.lastDecision()),
+                    listed);
         }
     },
     /** Takes every listed server for a master, without asking ROLE. */
@@ -146,22 +148,27 @@ enum BrokenFailoverRules implements BiFunction<FailoverInput, Set<Endpoint>, Fai
                     one.attempt(),
                     one.tilt()));
             return FailoverRules.decide(
-                    new FailoverInput(input.quorum(), level, input.roles(), input.lastDecision(), input.now()), listed);
+                    FailoverInput.of(
+                            new SentinelReports(level, Map.of(), input.roles(), input.quorum()), input.lastDecision()),
+                    listed);
         }
     };
 
     private static FailoverInput standing(FailoverInput input, LastPrimaryDecision lastDecision) {
-        return new FailoverInput(input.quorum(), input.heard(), input.roles(), lastDecision, input.now());
+        return FailoverInput.of(
+                new SentinelReports(input.heard(), Map.of(), input.roles(), input.quorum()), lastDecision);
     }
 
     private static FailoverInput roles(FailoverInput input, Map<Endpoint, LastRoleReplies.RoleReply> responses) {
         LastRoleReplies roles = new LastRoleReplies(responses, input.roles().listening(), input.now());
-        return new FailoverInput(input.quorum(), input.heard(), roles, input.lastDecision(), input.now());
+        return FailoverInput.of(
+                new SentinelReports(input.heard(), Map.of(), roles, input.quorum()), input.lastDecision());
     }
 
     private static FailoverInput sized(FailoverInput input, int size) {
         SentinelQuorum quorum = roster(input, input.quorum().members(), size);
-        return new FailoverInput(quorum, input.heard(), input.roles(), input.lastDecision(), input.now());
+        return FailoverInput.of(
+                new SentinelReports(input.heard(), Map.of(), input.roles(), quorum), input.lastDecision());
     }
 
     private static SentinelQuorum roster(FailoverInput input, Set<SentinelId> members, int size) {

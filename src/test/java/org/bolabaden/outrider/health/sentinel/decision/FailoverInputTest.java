@@ -77,7 +77,7 @@ class FailoverInputTest {
     }
 
     private FailoverInput input() {
-        return new FailoverInput(ROSTER, heard, LastRoleReplies.none(NOW), STANDING, NOW);
+        return FailoverInput.of(new SentinelReports(heard, Map.of(), LastRoleReplies.none(NOW), ROSTER), STANDING);
     }
 
     private FailoverInputTest content(Instant since) {

@@ -179,6 +179,25 @@ class HandoverTest {
     }
 
     @Test
+    void aChosenReplicaThatFallsSilentMayBeAMasterAlready() {
+        replace(1);
+        scene.tries(1, 2).selects(1, NEW).replica(NEW, OLD).after(1.1);
+        run(10_000);
+
+        assertThat(pausedUntil).isEqualTo(Handover.MAX);
+    }
+
+    @Test
+    void aPromotionAfterTheWaitGetsOneMore() {
+        replace(1);
+        run(10_000);
+        scene.master(NEW);
+        run(60_000);
+
+        assertThat(pausedUntil).isBetween(Duration.ofSeconds(11), Duration.ofSeconds(13));
+    }
+
+    @Test
     void theHoldEndsWithAnAbortAndTheNextFailoverGetsItsOwn() {
         replace(1);
         run(100);
