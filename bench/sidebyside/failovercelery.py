@@ -21,7 +21,7 @@ def measure(directory: str, build: outrider.Build) -> str:
     network.PREFIX = f"ob{os.getpid()}"
     with contextlib.ExitStack() as stack:
         site = Site(stack, directory, 3, build)
-        site.start_proxies(names_master_socket=True)
+        site.start_proxies(names_master_socket=True, drains=True)
         site.await_well()
         log = Path(directory, "worker.log")
         worker = stack.enter_context(

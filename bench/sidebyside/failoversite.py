@@ -41,11 +41,13 @@ class Site:
         self.proxies: list[Proxy] = []
         self.applications: list[Application] = []
 
-    def start_proxies(self, names_master_socket: bool) -> None:
+    def start_proxies(self, names_master_socket: bool, drains: bool = False) -> None:
+        """The Outriders do not know each other, so one that drains has to be told that it is alone."""
         for host in self.hosts:
             directory = f"{self._directory}/{host}"
             if self._build:
-                self.proxies.append(Driven(self._stack, directory, self.lan, host, self._build, self.redis, names_master_socket=names_master_socket))
+                nodes = f"nodes: {{{host}: {{}}}}\n" if drains else ""
+                self.proxies.append(Driven(self._stack, directory, self.lan, host, self._build, self.redis, nodes, names_master_socket))
             else:
                 self.proxies.append(HandWritten(self._stack, directory, self.lan, host, self.redis))
 

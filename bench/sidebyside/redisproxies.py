@@ -61,7 +61,7 @@ class Driven(Proxy):
         services: str = "",
         names_master_socket: bool = True,
     ) -> None:
-        """`services` has further entries for the section tcp."""
+        """`services` has further entries for the section tcp, or further sections."""
         super().__init__(stack, directory, redis)
         os.makedirs(f"{directory}/state")
         Path(directory, "services.yaml").write_text(_services(redis) + services)
