@@ -27,7 +27,7 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.ownership.FleetExposure;
-import org.bolabaden.outrider.fleet.routing.RoutingFromSavedState;
+import org.bolabaden.outrider.fleet.peers.RoutingFromSavedState;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.DrainTargetParser;
 import org.bolabaden.outrider.health.drain.Drains;

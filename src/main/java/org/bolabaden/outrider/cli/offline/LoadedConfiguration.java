@@ -9,7 +9,7 @@ import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.running.RegistryHistory;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.fleet.routing.RoutingFromSavedState;
+import org.bolabaden.outrider.fleet.peers.RoutingFromSavedState;
 
 /**
  * The whole configuration, as a command loads it.

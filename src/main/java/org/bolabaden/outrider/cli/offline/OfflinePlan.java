@@ -19,7 +19,7 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.features.outputs.OutputUpdaterFactory;
-import org.bolabaden.outrider.fleet.routing.RoutingFromSavedState;
+import org.bolabaden.outrider.fleet.peers.RoutingFromSavedState;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.support.observe.EventSink;
 

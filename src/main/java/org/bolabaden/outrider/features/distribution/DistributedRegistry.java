@@ -11,7 +11,7 @@ import org.bolabaden.outrider.config.registry.running.RegistrySource;
 import org.bolabaden.outrider.config.registry.running.RegistrySyncStatus;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.peers.PeerReportTracker;
-import org.bolabaden.outrider.fleet.routing.RoutingFromSavedState;
+import org.bolabaden.outrider.fleet.peers.RoutingFromSavedState;
 
 /** The registry's files as distribution.yaml has them brought here. A change that would harm the fleet is held. */
 @Singleton

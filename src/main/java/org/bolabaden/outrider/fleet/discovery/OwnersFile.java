@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeExposureJson;
 import org.bolabaden.outrider.fleet.ownership.NodeExposure;
 import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.json.JsonRecord;
@@ -34,13 +35,13 @@ public record OwnersFile(Optional<NodeName> self, Map<NodeName, Instant> dead, M
             Map<String, Instant> dead,
 
             List<String> formerPools,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, NodeExposure> exposures)
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, NodeExposureJson> exposures)
             implements JsonRecord {
         OwnersFile toOwners() {
             Map<NodeName, Instant> deaths = new TreeMap<>();
             dead.forEach((name, alive) -> deaths.put(new NodeName(name), alive));
             Map<NodeName, NodeExposure> byNode = new TreeMap<>();
-            exposures.forEach((name, exposure) -> byNode.put(new NodeName(name), exposure));
+            exposures.forEach((name, exposure) -> byNode.put(new NodeName(name), exposure.toExposure()));
             return new OwnersFile(node.filter(HostName::isValid).map(NodeName::new), deaths, byNode);
         }
     }
@@ -57,8 +58,8 @@ public record OwnersFile(Optional<NodeName> self, Map<NodeName, Instant> dead, M
     public void write(Path stateDirectory) throws IOException {
         Map<String, Instant> deaths = new TreeMap<>();
         dead.forEach((node, alive) -> deaths.put(node.value(), alive));
-        Map<String, NodeExposure> byName = new TreeMap<>();
-        exposures.forEach((node, exposure) -> byName.put(node.value(), exposure));
+        Map<String, NodeExposureJson> byName = new TreeMap<>();
+        exposures.forEach((node, exposure) -> byName.put(node.value(), NodeExposureJson.of(exposure)));
         FILE.write(stateDirectory.resolve(NAME), new Stored(self.map(NodeName::value), deaths, List.of(), byName));
     }
 }

@@ -1,9 +1,6 @@
 package org.bolabaden.outrider.fleet.ownership;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
-import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.List;
-import org.bolabaden.outrider.support.json.JsonRecord;
 
 /**
  * What a node's owner has said about clients on the internet. Each node reports its own, and stores those of all.
@@ -12,9 +9,7 @@ import org.bolabaden.outrider.support.json.JsonRecord;
  * @param declared whether its watcher.yaml has the key {@code public}
  * @param published the hosts of its containers with the label {@code outrider.public}, sorted
  */
-@RegisterForReflection
-public record NodeExposure(@JsonProperty("public") boolean isPublic, boolean declared, List<String> published)
-        implements JsonRecord {
+public record NodeExposure(boolean isPublic, boolean declared, List<String> published) {
     /** A node that has not said it, or was never heard. */
     public static final NodeExposure UNSAID = new NodeExposure(false, false, List.of());
 

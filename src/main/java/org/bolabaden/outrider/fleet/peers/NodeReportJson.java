@@ -22,12 +22,12 @@ import org.bolabaden.outrider.config.registry.RegistryVersion;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.certificates.NodeCertificateInventoryJson;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeExposureJson;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutesJson;
 import org.bolabaden.outrider.fleet.docker.ContainerSummary;
 import org.bolabaden.outrider.fleet.docker.services.PublishedServicesJson;
 import org.bolabaden.outrider.fleet.gone.GoneReport;
 import org.bolabaden.outrider.fleet.gone.GoneReportJson;
-import org.bolabaden.outrider.fleet.ownership.NodeExposure;
 import org.bolabaden.outrider.fleet.routing.ContainerNamesByService;
 import org.bolabaden.outrider.fleet.routing.reports.RouteHolderElectionReportJson;
 import org.bolabaden.outrider.health.drain.Drain;
@@ -86,7 +86,7 @@ public record NodeReportJson(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<AlertDeliveryReportJson> receivers,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Runs> runs,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> ejected,
-        Optional<NodeExposure> exposure,
+        Optional<NodeExposureJson> exposure,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ProtectedSite> protectedSites,
         Optional<Boolean> wantsDrainCopies,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<DrainJson> drainCopies)
@@ -225,7 +225,7 @@ public record NodeReportJson(
                 report.receivers().stream().map(AlertDeliveryReportJson::of).toList(),
                 Runs.of(report.containerNames()),
                 report.ejected().stream().sorted().toList(),
-                report.exposure(),
+                report.exposure().map(NodeExposureJson::of),
                 sorted(report.protectedSites().byService(), ProtectedSite::new),
                 Optional.of(true).filter(_ -> report.drains().copies().wanted()),
                 DrainJson.copied(report.drains()));
@@ -314,7 +314,7 @@ public record NodeReportJson(
                 receivers.stream().map(AlertDeliveryReportJson::toReport).toList(),
                 Runs.toContainers(runs),
                 Set.copyOf(ejected),
-                exposure,
+                exposure.map(NodeExposureJson::toExposure),
                 new ProtectedSites(protectedSites.stream()
                         .collect(Collectors.toMap(ProtectedSite::service, ProtectedSite::rules, (_, _) -> List.of()))));
     }

@@ -21,7 +21,7 @@ import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 
 /** The step of {@link FleetRoutingCalculator} that finds which nodes and sites are public. Pure. */
 record ExposureCollector(FleetRoutingInput input, ConfiguredNodes nodes, Map<NodeName, NodeExposure> before) {
-    /** A peer keeps its last report. A lone Outrider may list machines that run none, and so never answer. */
+    /** A node keeps its last report while it is a peer or has claims. A lone Outrider may list machines that run none, and so never answer. */
     FleetExposure of(FleetRouteClaims claims) {
         NodeSettings settings = input.configured().settings();
         Map<NodeName, NodeExposure> all = new TreeMap<>(before);
@@ -33,7 +33,9 @@ record ExposureCollector(FleetRoutingInput input, ConfiguredNodes nodes, Map<Nod
         unheard.removeIf(peer -> input.peers().exposures().containsKey(peer)
                 || before.getOrDefault(peer, NodeExposure.UNSAID).declared());
         unheard.forEach(peer -> all.putIfAbsent(peer, NodeExposure.UNSAID));
-        all.keySet().retainAll(nodes.peers());
+        all.keySet()
+                .removeIf(node -> !nodes.peers().contains(node)
+                        && claims.all().stream().noneMatch(claim -> claim.node().equals(node)));
         Optional<Boolean> said = settings.declaredPublic();
         all.put(nodes.self(), new NodeExposure(said.orElse(false), said.isPresent(), published(claims)));
         return new FleetExposure(nodes.self(), all, unheard, !nodes.peers().isEmpty());

@@ -1,11 +1,14 @@
 package org.bolabaden.outrider.fleet.routing;
 
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.HealthCheckLabels;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.ConfigWithDiscoveredServices;
 import org.bolabaden.outrider.fleet.discovery.TraefikPollResult;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
@@ -19,12 +22,14 @@ import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.docker.RouterLabelSettings;
+import org.bolabaden.outrider.fleet.docker.services.NodeRenameMigrator;
 import org.bolabaden.outrider.fleet.gone.GoneNotes;
 import org.bolabaden.outrider.fleet.gone.GoneServicesResult;
 import org.bolabaden.outrider.fleet.holders.ClaimRank;
 import org.bolabaden.outrider.fleet.holders.HolderOutcome;
 import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
 import org.bolabaden.outrider.fleet.ownership.FleetExposure;
+import org.bolabaden.outrider.fleet.ownership.NodeExposure;
 import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
@@ -219,7 +224,14 @@ public final class FleetRoutingCalculator {
                         input.peers().exposures(),
                         previous.exposures,
                         claims),
-                () -> new ExposureCollector(input, configuredNodes, previous.exposures).of(claims));
+                () -> new ExposureCollector(input, configuredNodes, exposuresUnderBothNames()).of(claims));
+    }
+
+    /** A renamed node's routes keep its former name until it reports them again. */
+    private Map<NodeName, NodeExposure> exposuresUnderBothNames() {
+        Map<NodeName, NodeExposure> all = new HashMap<>(previous.exposures);
+        all.putAll(NodeRenameMigrator.carry(previous.exposures, previous.routes.nodes(), configuredNodes.nodes()));
+        return all;
     }
 
     private HolderState holders(

@@ -254,6 +254,7 @@ final class HostOutrider {
                         part(NodeReport::containers),
                         part(NodeReport::gone),
                         those(Boolean.FALSE::equals))
+                .withExposures(part(NodeReport::exposure))
                 .with(new PeerHolderReports(
                                 part(NodeReport::holders), those(Boolean.TRUE::equals), those(Objects::isNull))
                         .overdue(fleet.planted != HolderFault.WAITS_WITHOUT_END
@@ -295,6 +296,7 @@ final class HostOutrider {
                 Map.of());
         return NodeReportJson.read(NodeReportJson.write(bare.withRoutes(own.routes(), own.containers(), Map.of())
                 .withGone(own.gone())
+                .withExposure(own.exposure())
                 .withHolders(holders)));
     }
 }

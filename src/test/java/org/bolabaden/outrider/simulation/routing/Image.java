@@ -97,7 +97,7 @@ enum Image {
                 containerName(),
                 containerName(),
                 labels,
-                List.of(new Container.Port(PORT, publishedPort(), "", false)),
+                List.of(new Container.Port(PORT, publishedPort(), "10.8.0.1", false)),
                 false,
                 Optional.empty());
     }

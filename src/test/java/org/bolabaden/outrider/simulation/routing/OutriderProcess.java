@@ -162,6 +162,7 @@ final class OutriderProcess {
         return new String(
                 NodeReportJson.write(bare.withRoutes(own.routes(), own.containers(), Map.of())
                         .withGone(own.gone())
+                        .withExposure(own.exposure())
                         .withHolders(own.holders())),
                 StandardCharsets.UTF_8);
     }

@@ -61,7 +61,7 @@ final class SimulatedSources {
     private final Map<NodeName, String> heardTexts = new TreeMap<>();
     private final Map<NodeName, NodeReport> heard = new TreeMap<>();
     private final LatestPeerReports reused =
-            new LatestPeerReports(new TreeMap<>(), new TreeMap<>(), Map.of(), Set.of());
+            new LatestPeerReports(new TreeMap<>(), new TreeMap<>(), Map.of(), Set.of()).withExposures(new TreeMap<>());
 
     private Optional<TraefikPollResult> traefik = Optional.empty();
     private List<Instance> seen = List.of();
@@ -104,12 +104,14 @@ final class SimulatedSources {
 
     private LatestPeerReports peers() {
         LatestPeerReports now = new LatestPeerReports(
-                part(NodeReport::routes), part(NodeReport::containers), part(NodeReport::gone), Set.of());
+                        part(NodeReport::routes), part(NodeReport::containers), part(NodeReport::gone), Set.of())
+                .withExposures(part(NodeReport::exposure));
         if (!fleet.has(PlantedFault.CHANGES_FACTS_IN_PLACE)) {
             return now.with(holders());
         }
         reused.routesByNode().putAll(now.routesByNode());
         reused.containers().putAll(now.containers());
+        reused.exposures().putAll(now.exposures());
         return reused;
     }
 

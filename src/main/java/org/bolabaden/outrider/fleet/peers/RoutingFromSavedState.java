@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.fleet.routing;
+package org.bolabaden.outrider.fleet.peers;
 
 import java.io.IOException;
 import java.time.Instant;
@@ -16,7 +16,10 @@ import org.bolabaden.outrider.fleet.discovery.hops.NodeCaCertificates;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughObservedState;
 import org.bolabaden.outrider.fleet.ownership.FleetExposure;
 import org.bolabaden.outrider.fleet.ownership.NodeExposure;
-import org.bolabaden.outrider.fleet.peers.PeerReportsFile;
+import org.bolabaden.outrider.fleet.routing.FleetRoutingCalculator;
+import org.bolabaden.outrider.fleet.routing.FleetRoutingInput;
+import org.bolabaden.outrider.fleet.routing.PreviousRoutingState;
+import org.bolabaden.outrider.fleet.routing.RoutingDecision;
 import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
 import org.bolabaden.outrider.fleet.routing.saved.RoutingStateStore;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
