@@ -80,7 +80,7 @@ class InterruptedHandoverTest {
                     .ignoreExceptions()
                     .until(reached(step, fleet, old, leader));
             Thread.sleep(random.nextInt(30));
-            Instant paused = firstPause().orElse(began);
+            List<FollowingStage> all = List.copyOf(nodes);
             if (killsLeader) {
                 leader.kill();
             } else {
@@ -90,6 +90,7 @@ class InterruptedHandoverTest {
             RedisProcess primary = awaitWritesAtTheAgreedPrimary(fleet);
             writing = false;
             // Whether the pause comes before the promotion is a matter of speed, which bench/ measures.
+            Instant paused = firstPause(all).orElse(began);
             List<Write> counted = writes.stream()
                     .filter(write -> write.acknowledged().isBefore(began)
                             || write.acknowledged().isAfter(paused))
@@ -151,7 +152,7 @@ class InterruptedHandoverTest {
 
     private Callable<Boolean> reached(Step step, RedisFleet fleet, RedisProcess old, SentinelProcess leader) {
         return () -> switch (step) {
-            case PAUSED -> firstPause().isPresent();
+            case PAUSED -> firstPause(nodes).isPresent();
             case SELECTED -> Files.readString(leader.log()).contains("+selected-slave");
             case PROMOTED ->
                 fleet.redis().stream().anyMatch(one -> one != old && one.role().equals("master"));
@@ -162,7 +163,7 @@ class InterruptedHandoverTest {
         };
     }
 
-    private Optional<Instant> firstPause() {
+    private static Optional<Instant> firstPause(List<FollowingStage> nodes) {
         return nodes.stream()
                 .flatMap(node -> node.told("primary_paused").stream())
                 .map(FollowingStage.Told::at)
