@@ -45,6 +45,7 @@ final class LabelledNode implements AutoCloseable {
         this.certificate = pki.issue(name, "DNS:*.example.org");
         this.traefik = TraefikProcess.traefik()
                 .entryPoint("websecure")
+                .options("websecure", "forwardedHeaders: {trustedIPs: [127.0.0.1]}")
                 .settings(metrics ? "metrics: {prometheus: {}}\n" : "")
                 .file(LABELS, labels())
                 .start();
@@ -67,7 +68,9 @@ final class LabelledNode implements AutoCloseable {
     void join(List<LabelledNode> all) {
         others = all.stream().filter(node -> node != this).toList();
         sidecar.services("version: 1\nnodes: {%s}\n"
-                .formatted(all.stream().map(node -> node.name + ": {}").collect(Collectors.joining(", "))));
+                .formatted(all.stream()
+                        .map(node -> node.name + ": {address: 127.0.0.1}")
+                        .collect(Collectors.joining(", "))));
         ask(traefik.apiUrl());
         sidecar.launch();
     }

@@ -53,9 +53,10 @@ class ListedLoginIT {
         other.sidecar().launch();
         eventually(() -> assertThat(get(other, "unknown.example.org")).endsWith("418"));
         eventually(() -> assertThat(other.outrider("status").out()).contains("logs.example.org", "node2"));
+        // Traefik answers 502 until it has checked the placeholder of a service without servers.
         assertThat(get(other, "logs.example.org"))
                 .as("before its node has answered")
-                .endsWith("503");
+                .matches("(?s).* 50[23]");
         assertThat(get(other, "both.example.org"))
                 .as("beside a backend that is dead")
                 .doesNotContain("node2");

@@ -20,7 +20,7 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /**
  * A node is upgraded from 151b60d while neither its Traefik nor a peer answers. All that it knows is what that release
- * stored in discovered.json, and from that it routes as the release did.
+ * stored in discovered.json, and that has no proof that a peer would get the client's address.
  */
 class ReleasedDiscoveryIT {
     private static final Path RECORDED = Released.release("151b60d").resolve("discovery");
@@ -67,14 +67,18 @@ class ReleasedDiscoveryIT {
     }
 
     @Test
-    void traefikGetsTheRoutersAndServicesThatItHad() throws IOException {
+    void itsOwnRoutersStayAndThePeersNamesAreClosedAtTheirRanks() throws IOException {
         SortedSet<String> before = routing(RECORDED.resolve("outrider.yaml"));
 
         assertThat(before).contains("router site.x.test priority 18", "service site.x.test");
         await().atMost(Sidecar.TIMEOUT)
                 .ignoreExceptions()
-                .untilAsserted(() ->
-                        assertThat(routing(directory.resolve("outrider.yaml"))).containsAll(before));
+                .untilAsserted(() -> assertThat(routing(directory.resolve("outrider.yaml")))
+                        .containsAll(before.stream()
+                                .filter(line -> !line.matches(".* (site|new)\\.x\\.test.*"))
+                                .toList())
+                        .anyMatch(line -> line.matches("router :closed:site.x.test:\\w+ priority 18"))
+                        .anyMatch(line -> line.startsWith("router :closed:new.x.test:")));
     }
 
     /**
