@@ -1,5 +1,7 @@
 package org.bolabaden.outrider.endtoend.rig;
 
+import static org.awaitility.Awaitility.await;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -99,6 +101,17 @@ public abstract class Daemon {
             process.destroyForcibly();
             children.forEach(ProcessHandle::destroyForcibly);
             process.onExit().join();
+            await().pollDelay(Duration.ZERO).until(() -> children.stream().allMatch(Daemon::hasClosedItsFiles));
+        }
+    }
+
+    /** An orphan may stay a zombie, which Java calls alive. */
+    private static boolean hasClosedItsFiles(ProcessHandle child) {
+        try {
+            String status = Files.readString(Path.of("/proc/" + child.pid(), "status"));
+            return status.contains("State:\tZ") && status.contains("Threads:\t1\n");
+        } catch (IOException gone) {
+            return true;
         }
     }
 

@@ -143,7 +143,8 @@ abstract class HopStories {
         try (SteadyClients clients = new SteadyClients(fleet).at(birch, SHOP).at(birch, SHOP)) {
             CompletableFuture<ClientResponse> post = CompletableFuture.supplyAsync(
                     () -> stranger.ask(birch, ClientRequest.of(SHOP).by("POST")), Thread::startVirtualThread);
-            await().pollDelay(Duration.ofSeconds(1)).until(() -> !post.isDone());
+            await().pollDelay(Duration.ofSeconds(1)).until(() -> true);
+            assertThat(post).isNotDone();
 
             birch.haproxy().start();
 
