@@ -238,7 +238,7 @@ class DiscoveryIT {
         node(1).sidecar().awaitEvent("traefik_api_failed", event -> true);
         awaitEverywhere(host, "/", "kept on node1");
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-                TraefikProcess empty = TraefikProcess.traefik().start()) {
+                TraefikProcess empty = LabelledNode.trustingTraefik().start()) {
             node(1).ask("http://127.0.0.1:" + silent.getLocalPort());
             awaitEverywhere(host, "/", "kept on node1");
             node(1).ask(empty.apiUrl());

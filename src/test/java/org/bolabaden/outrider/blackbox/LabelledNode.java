@@ -43,13 +43,17 @@ final class LabelledNode implements AutoCloseable {
         this.pki = pki;
         this.directory = Files.createDirectory(parent.resolve(name));
         this.certificate = pki.issue(name, "DNS:*.example.org");
-        this.traefik = TraefikProcess.traefik()
-                .entryPoint("websecure")
-                .options("websecure", "forwardedHeaders: {trustedIPs: [127.0.0.1]}")
+        this.traefik = trustingTraefik()
                 .settings(metrics ? "metrics: {prometheus: {}}\n" : "")
                 .file(LABELS, labels())
                 .start();
         this.sidecar = new Sidecar(directory);
+    }
+
+    static TraefikProcess.Builder trustingTraefik() {
+        return TraefikProcess.traefik()
+                .entryPoint("websecure")
+                .options("websecure", "forwardedHeaders: {trustedIPs: [127.0.0.1]}");
     }
 
     String name() {

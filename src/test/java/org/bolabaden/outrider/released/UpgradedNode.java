@@ -65,6 +65,8 @@ final class UpgradedNode implements AutoCloseable {
                 "env",
                 // The changelog's step for a distributed services.yaml that names the loopback.
                 "OUTRIDER_REGISTRY_MAY=everything",
+                // And its step for each node.
+                "OUTRIDER_PUBLIC=false",
                 "LD_PRELOAD=/usr/$LIB/faketime/libfaketimeMT.so.1",
                 "FAKETIME=%+d"
                         .formatted(
