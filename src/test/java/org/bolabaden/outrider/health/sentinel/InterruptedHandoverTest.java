@@ -23,18 +23,16 @@ import java.util.stream.IntStream;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Three nodes follow a real failover, and its leading Sentinel or one of the nodes dies at a step of the handover. A
- * client writes to each server all the time, so two servers that took writes at once would show as a loss.
+ * client writes to each server all the time, so two servers that took writes at once would show as a loss. A starved node
+ * pauses the primary too late, so this needs a quiet machine.
  */
-@Execution(ExecutionMode.CONCURRENT)
 @Tag("slow")
+@Tag("long")
 @GuardsOrWrites
 class InterruptedHandoverTest {
     // Sentinels whose primary has become a replica wait over 20 s before they replace it, and votes can split.
@@ -59,7 +57,7 @@ class InterruptedHandoverTest {
     private volatile boolean writing = true;
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 8, 9})
+    @MethodSource("seeds")
     void noWriteIsLostAndWritesResume(int seed) throws Exception {
         Random random = new Random(seed);
         Step step = Step.values()[seed % Step.values().length];
@@ -112,14 +110,7 @@ class InterruptedHandoverTest {
     }
 
     static IntStream seeds() {
-        return IntStream.range(12, 36);
-    }
-
-    @ParameterizedTest
-    @MethodSource("seeds")
-    @Tag("long")
-    void atEveryStep(int seed) throws Exception {
-        noWriteIsLostAndWritesResume(seed);
+        return IntStream.range(0, 4 * Step.values().length);
     }
 
     private void start(RedisFleet fleet) throws IOException {

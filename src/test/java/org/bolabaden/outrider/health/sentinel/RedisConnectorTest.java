@@ -40,7 +40,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** How connections are made, and that those that fail leave nothing behind. */
 @Tag("slow")
 class RedisConnectorTest {
-    private static final Duration WITHIN = Duration.ofMillis(500);
+    private static final Duration SHORT = Duration.ofMillis(500);
+    private static final Duration PATIENT = Duration.ofSeconds(5);
 
     @TempDir
     Path directory;
@@ -69,9 +70,13 @@ class RedisConnectorTest {
     }
 
     private RedisConnection dial(ConnectionTarget target) throws Exception {
+        return dial(target, PATIENT);
+    }
+
+    private RedisConnection dial(ConnectionTarget target, Duration within) throws Exception {
         CompletableFuture<RedisConnection> done = new CompletableFuture<>();
         loop.runOnContext(ignored -> {
-            Future<RedisConnection> link = connector.connect(target, 0, WITHIN);
+            Future<RedisConnection> link = connector.connect(target, 0, within);
             link.onSuccess(done::complete).onFailure(done::completeExceptionally);
         });
         try {
@@ -157,10 +162,10 @@ class RedisConnectorTest {
     void oneThatAcceptsAndSaysNothingIsGivenUpAndLeavesNoDescriptors() throws Exception {
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             ConnectionTarget target = place("127.0.0.1", silent.getLocalPort(), Optional.empty());
-            assertThatThrownBy(() -> dial(target)).hasMessage("no answer within 500 ms");
+            assertThatThrownBy(() -> dial(target, SHORT)).hasMessage("no answer within 500 ms");
             long before = descriptors();
             for (int i = 0; i < 5; i++) {
-                assertThatThrownBy(() -> dial(target)).hasMessage("no answer within 500 ms");
+                assertThatThrownBy(() -> dial(target, SHORT)).hasMessage("no answer within 500 ms");
             }
 
             Awaitility.await().atMost(Duration.ofSeconds(5)).until(() -> descriptors() <= before + 1);

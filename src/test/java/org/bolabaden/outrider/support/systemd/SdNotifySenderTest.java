@@ -110,12 +110,12 @@ class SdNotifySenderTest {
     void withoutAWatchdogNoneIsFed() {
         start(Map.of());
         systemd.awaitMessage(line -> line.startsWith("READY=1"));
+        assertThat(failures).isEmpty();
 
         manager.orElseThrow().close();
 
         systemd.awaitMessage(line -> line.startsWith("STOPPING=1"));
         assertThat(systemd.count("WATCHDOG=1")).isZero();
-        assertThat(failures).isEmpty();
     }
 
     @Test
