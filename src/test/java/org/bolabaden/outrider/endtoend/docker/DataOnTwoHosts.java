@@ -151,8 +151,8 @@ class DataOnTwoHosts {
     @Test
     void dockerRolloutsStepsReplaceAContainerWhoseImageHasAVolume() {
         WrittenSite paste = new WrittenSite(nodes, "paste");
-        first.sh("docker create --name base nginx:1.29; docker commit -c 'VOLUME /cache' base paste:1; docker rm base");
-        nodes.save(first, "paste", paste.file().replace("nginx:1.29", "paste:1"));
+        first.sh("docker create --name base nginx:1.31; docker commit -c 'VOLUME /cache' base paste:1; docker rm base");
+        nodes.save(first, "paste", paste.file().replace("nginx:1.31", "paste:1"));
         paste.compose(first, "up -d");
         paste.awaitWrites();
 
