@@ -98,11 +98,10 @@ final class GrownHosts implements AutoCloseable {
                 .filter(line -> line.startsWith("    "))
                 .map(line -> line.substring(4))
                 .toList();
-        assertThat(lines).hasSize(4);
+        assertThat(lines).hasSize(3);
         node.sh("""
                 cd /srv/stack
                 printf '%%s\\n' '%s' '%s' >>compose.yaml
-                sed -i '/--entryPoints.websecure.address=/a\\      %s' compose.yaml
                 sed -i '/--entryPoints.websecure.address=/a\\      %s' compose.yaml
                 """.formatted(lines.toArray()));
     }
