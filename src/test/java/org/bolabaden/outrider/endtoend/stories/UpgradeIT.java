@@ -71,6 +71,9 @@ class UpgradeIT {
         fleet.nodes()
                 .forEach(node -> Stream.of(urls)
                         .forEach(url -> fleet.client(Source.STRANGER).awaitStatus(200, node, url)));
+        // The release sends its first clients by headers, until its PROXY hop has passed a probe.
+        Stream.of(urls[1], urls[2]).forEach(url -> Reports.awaitClientsAddress(fleet, alder, url));
+        Reports.awaitClientsAddress(fleet, birch, urls[0]);
 
         try (SteadyClients clients =
                 new SteadyClients(fleet).at(alder, urls[1], urls[2]).at(birch, urls[0])) {
