@@ -11,6 +11,7 @@ import org.bolabaden.outrider.fleet.peers.ProtectedSites;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.support.cause.ClosedByDefault;
+import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.observe.TraefikRuleRedactor;
 
 /** The sites that this node would serve round the access control of another node's Traefik. Pure. */
@@ -30,7 +31,9 @@ public record SitesProtectedByPeers(Map<NodeName, ProtectedSites> byNode) {
                     service.name() + " is served" + (rules.isEmpty() ? "" : " in full") + " only by " + node,
                     "a router there has access control, which the other nodes would bypass",
                     "In services.yaml, give the service basic_auth, forward_auth or that router's middlewares, or"
-                            + " 'middlewares: []' if it is public.");
+                            + " 'middlewares: []' if it is public.",
+                    // A site that is closed whole has no router, which the front door reports.
+                    rules.isEmpty() || service.backends().isEmpty() ? Condition.WELL : Condition.TROUBLE);
         }
     }
 

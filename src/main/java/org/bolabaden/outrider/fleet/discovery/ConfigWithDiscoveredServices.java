@@ -37,6 +37,7 @@ import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.bolabaden.outrider.support.observe.Event;
 
 /**
@@ -167,8 +168,7 @@ public record ConfigWithDiscoveredServices(
                                 route -> expected.test(hop.node(), route.host().text())))
                 .map(HopToPeerEntryPoint::reason);
         List<RefusedPeerRoute> refused = shared.unserved().stream()
-                .filter(route -> route.byHop()
-                        && expected.test(route.node(), route.requests().host().text()))
+                .filter(route -> route.byHop() && hasCopy(route.requests().host(), expected))
                 .toList();
         List<String> down = refused.stream()
                 .map(route -> route.requests().host().text())
@@ -185,6 +185,13 @@ public record ConfigWithDiscoveredServices(
                                 "'outrider discovered' shows how requests are forwarded to each node, and the host names that are not served here.",
                                 now)
                         .as(down.isEmpty() ? Condition.TROUBLE : Condition.DOWN, down));
+    }
+
+    private boolean hasCopy(ClaimedHost host, BiPredicate<NodeName, String> expected) {
+        return choices.routesByNode().entrySet().stream()
+                .filter(node -> !node.getKey().equals(self()) && expected.test(node.getKey(), host.text()))
+                .flatMap(node -> node.getValue().routes().stream())
+                .anyMatch(route -> route.gone().isEmpty() && route.host().equals(host));
     }
 
     /** Returns the backends of known routes whose owners have changed. Their next regular check may be far off. */
