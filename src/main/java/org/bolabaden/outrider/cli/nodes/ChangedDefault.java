@@ -9,6 +9,8 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.docker.OutriderLabels;
+import org.bolabaden.outrider.fleet.ownership.CopyComparison;
+import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
 /**
@@ -21,7 +23,9 @@ public enum ChangedDefault implements LowerCaseEnum {
     /** A node is public only where the owner has said so. */
     DECLARED_PUBLIC,
     /** A private TCP service is not served while Docker publishes its port to strangers. */
-    OPEN_PORTS;
+    OPEN_PORTS,
+    /** Of two copies that differ in their access control, the older one serves. */
+    OLDER_COPY;
 
     // The scripts of the last release would stop a downgrade for each of its defaults that a node does not name.
     private static final List<String> OF_THE_LAST_RELEASE = List.of(
@@ -77,7 +81,23 @@ public enum ChangedDefault implements LowerCaseEnum {
             case DECLARED_POOLS -> UndeclaredPools.of(node);
             case DECLARED_PUBLIC -> UndeclaredNode.of(node);
             case OPEN_PORTS -> node.settings().declaredPublic().orElse(true) ? openPorts(node) : Stream.empty();
+            case OLDER_COPY -> olderCopies(node);
         };
+    }
+
+    private static Stream<Finding> olderCopies(NodeBeforeUpgrade node) {
+        List<RouteClaim> claims =
+                node.claims().all().stream().filter(RouteClaim::isProtected).toList();
+        return claims.stream()
+                .filter(own -> own.node().equals(node.name()) && own.runs())
+                .flatMap(own -> claims.stream()
+                        .filter(other -> !other.node().equals(own.node())
+                                && new CopyComparison(own, other, true).isDecidedByAge())
+                        .map(other -> new Finding(
+                                own.host() + " on " + own.node()
+                                        + " would serve without the access control of its copy on " + other.node()
+                                        + ".",
+                                "Give both the same middlewares, or take one down.")));
     }
 
     private static Stream<Finding> openPorts(NodeBeforeUpgrade node) {

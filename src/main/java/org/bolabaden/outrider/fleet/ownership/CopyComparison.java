@@ -14,7 +14,7 @@ import org.bolabaden.outrider.fleet.traefik.model.Rule;
  *
  * @param listed whether services.yaml lists nodes or backends for the host, so that priorities do not tell applications apart
  */
-record CopyComparison(RouteClaim claim, RouteClaim strict, boolean listed) {
+public record CopyComparison(RouteClaim claim, RouteClaim strict, boolean listed) {
     private static final int HTTPS_PORT = 443;
 
     /** Returns true if the claim must get no client, because it would let in some that the other keeps out. */
@@ -28,6 +28,16 @@ record CopyComparison(RouteClaim claim, RouteClaim strict, boolean listed) {
             case TCP_ROUTER -> !claim.isProtected() && strict.serves(HTTPS) && !isAboveTcpRouter();
             case CLIENT_CERTIFICATE -> false;
         };
+    }
+
+    /** Returns true if the claim serves only because it is the older one: each lacks a part of the other's access control. */
+    public boolean isDecidedByAge() {
+        return claim.source() == Source.TRAEFIK
+                && strict.source() == Source.TRAEFIK
+                && claim.host().equals(strict.host())
+                && areRivals()
+                && lacks(claim, strict)
+                && prevails();
     }
 
     static boolean haveOneName(RouteClaim one, RouteClaim other) {

@@ -52,7 +52,20 @@ class ChangedDefaultsIT {
             awaitListed("issues.example.org", "cache");
 
             aNodeThatHasNotSaidWhetherItIsPublicIsListedWithItsSites();
+            anOlderCopyThatLacksTheOthersPasswordIsListed(fleet.node(2));
         }
+    }
+
+    private void anOlderCopyThatLacksTheOthersPasswordIsListed(FleetNode birch) {
+        String guarded = "traefik.http.routers.panel.middlewares=guard";
+        String guard = "traefik.http.middlewares.guard.";
+        alder.docker().run("panel", site("panel"), POOL, guarded, guard + "forwardauth.address=http://127.0.0.1:1");
+        Reports.eventually(
+                () -> assertThat(Reports.discovered(birch).toString()).contains("panel.example.org"));
+        birch.docker().run("panel", site("panel"), POOL, guarded, guard + "basicauth.users=ann:{SHA}x");
+
+        Reports.eventually(() -> assertThat(affected("declared_pools"))
+                .contains("panel.example.org on alder would serve without the access control of its copy on birch"));
     }
 
     private void aNodeThatHasNotSaidWhetherItIsPublicIsListedWithItsSites() {
