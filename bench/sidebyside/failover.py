@@ -99,8 +99,8 @@ def _prepare_worker() -> None:
 
 
 def _path() -> str:
-    """A PATH with the installer's lines of HAProxy and Redis first. Without .ci/redis, the system's Redis runs."""
-    return f"{installed.program('haproxy').parent}:{installed.program('redis').parent}/bin:{os.environ['PATH']}"
+    """A PATH with the installer's HAProxy first, and the Redis of .ci/redis. Without that, the system's Redis runs."""
+    return ":".join(map(str, [installed.program("haproxy").parent, *Path(installed.CACHE).glob("redis/*/bin"), os.environ["PATH"]]))
 
 
 def _redis_release() -> str:

@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.health.sentinel;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -72,6 +73,17 @@ class PrimarySwitchoverTest {
         return following.stage().move(FollowingStage.SERVICE, FollowingStage.id(old)::equals, forced, unsafe -> {});
     }
 
+    private static RespClient waitingForAJob(RedisProcess server) throws IOException {
+        RespClient worker = server.connect();
+        worker.send("BRPOP", "jobs", "0");
+        await().until(() -> server.info("clients").get("blocked_clients").equals("1"));
+        return worker;
+    }
+
+    private static void assertIsCutWithoutAnError(RespClient worker) {
+        assertThatThrownBy(worker::read).isInstanceOf(IOException.class).isNotInstanceOf(RespClient.Refused.class);
+    }
+
     private static List<String> warnings(FollowingStage following) {
         return following.told(UNSAFE).stream()
                 .map(told -> told.event().reason().orElseThrow())
@@ -106,15 +118,18 @@ class PrimarySwitchoverTest {
             List<String> proofs = new ArrayList<>();
             for (int moves = 0; moves < 2; moves++) {
                 RedisProcess old = fleet.primary();
-                try (Writer writer = new Writer(old)) {
+                try (Writer writer = new Writer(old);
+                        RespClient worker = waitingForAJob(old)) {
                     assertThat(move(following, old, false)).isEmpty();
-
+                    assertIsCutWithoutAnError(worker);
                     RedisProcess next = fleet.awaitOtherThan(old);
                     assertThat(next.ask("GET", "count")).isEqualTo(writer.last());
                     assertThat(Files.readString(old.file())).contains("replicaof 127.0.0.1 " + next.port());
                     proofs.add(following.lastProof());
                     fleet.awaitQuiet();
-                    fleet.redis().forEach(one -> one.ask("ACL", "SETUSER", "mover", "-replicaof", "+slaveof"));
+                    fleet.redis()
+                            .forEach(one ->
+                                    one.ask("ACL", "SETUSER", "mover", "-replicaof", "+slaveof", "+client|list"));
                 }
             }
             // On a busy machine the Sentinels may name the successor first.

@@ -6,6 +6,8 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.bolabaden.outrider.health.sentinel.decision.Handover;
 import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
 import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
@@ -27,6 +29,7 @@ public record OldPrimary(SentinelConnector connector, SinglePrimaryService servi
     private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(2);
     // A paused primary goes on sending its replicas a PING, which is shorter than any write.
     private static final int PING_BYTES = 14;
+    private static final Pattern BLOCKED = Pattern.compile("(?m)^id=(\\d+) .* flags=\\w*b.* cmd=(b[lrz]|xread|wait)");
 
     /** Holds back its writes for that time, or leaves a longer pause as it is. */
     public CompletionStage<Reply> pause(Duration time) {
@@ -57,16 +60,18 @@ public record OldPrimary(SentinelConnector connector, SinglePrimaryService servi
      * @return how many bytes of its writes the next primary lacks; 0 also if it was a replica already
      */
     public CompletionStage<Long> demote(Handover.Command.Demote command) {
-        // Each node does the same, and the first cuts the others' connections.
-        return attempt(command)
-                .exceptionallyCompose(
-                        failed -> isRefusal(failed) ? CompletableFuture.failedStage(failed) : attempt(command));
+        // Each node does the same, and the first cuts the others' connections. So does a list of clients that is too
+        // long.
+        return attempt(command, OldPrimary::cutBlockedClients)
+                .exceptionallyCompose(failed -> isRefusal(failed)
+                        ? CompletableFuture.failedStage(failed)
+                        : attempt(command, OldPrimary::cutNormalClients));
     }
 
-    private CompletionStage<Long> attempt(Handover.Command.Demote command) {
+    private CompletionStage<Long> attempt(Handover.Command.Demote command, Function<RedisConnection, Future<?>> cut) {
         return connector
                 .usePolled(service, command.next(), OldPrimary::offsetAtPromotion)
-                .thenCompose(copied -> connector.usePolled(service, address, old -> demote(old, command, copied)));
+                .thenCompose(copied -> connector.usePolled(service, address, old -> demote(old, command, copied, cut)));
     }
 
     /** The offset in {@code ROLE} also counts the Sentinels' greetings since the promotion. */
@@ -77,13 +82,17 @@ public record OldPrimary(SentinelConnector connector, SinglePrimaryService servi
                         .map(role -> ReplyParser.offset(role.words()).orElse(0)));
     }
 
-    private Future<Long> demote(RedisConnection old, Handover.Command.Demote command, long copied) {
+    private Future<Long> demote(
+            RedisConnection old,
+            Handover.Command.Demote command,
+            long copied,
+            Function<RedisConnection, Future<?>> cut) {
         return pause(old, Handover.PAUSE).compose(_ -> ask(old, "ROLE")).compose(role -> {
             boolean master = isMaster(role);
             long ahead = master ? ReplyParser.offset(role.words()).orElse(0) - copied : 0;
             long lacking = ahead > PING_BYTES ? ahead : 0;
             Future<Reply> follows = master && (lacking == 0 || command.last())
-                    ? follow(old, connector.announced(command.next()))
+                    ? cut.apply(old).transform(_ -> follow(old, connector.announced(command.next())))
                     : Future.succeededFuture();
             return (command.last() ? follows.compose(_ -> cutClients(old)) : follows).map(lacking);
         });
@@ -98,9 +107,25 @@ public record OldPrimary(SentinelConnector connector, SinglePrimaryService servi
                 .onSuccess(_ -> ask(old, "CONFIG", "REWRITE"));
     }
 
+    /** A demotion would answer a worker that waits for a job with UNBLOCKED, on which Celery's exits. The other clients stay paused. */
+    private static Future<?> cutBlockedClients(RedisConnection old) {
+        return ask(old, "CLIENT", "LIST", "TYPE", "normal")
+                .transform(list -> list.failed()
+                        ? cutNormalClients(old).<Void>mapEmpty()
+                        : Future.join(BLOCKED.matcher(list.result().text())
+                                        .results()
+                                        .map(client -> ask(old, "CLIENT", "KILL", "ID", client.group(1)))
+                                        .toList())
+                                .<Void>mapEmpty());
+    }
+
+    private static Future<Reply> cutNormalClients(RedisConnection old) {
+        return ask(old, "CLIENT", "KILL", "TYPE", "normal");
+    }
+
     /** Their held writes thus fail unanswered. */
     private static Future<Reply> cutClients(RedisConnection old) {
-        return ask(old, "CLIENT", "KILL", "TYPE", "normal")
+        return cutNormalClients(old)
                 .compose(_ -> ask(old, "CLIENT", "KILL", "TYPE", "pubsub"))
                 .compose(_ -> ask(old, "CLIENT", "UNPAUSE"));
     }
