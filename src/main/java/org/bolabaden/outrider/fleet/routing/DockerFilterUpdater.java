@@ -2,6 +2,7 @@ package org.bolabaden.outrider.fleet.routing;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -19,6 +20,8 @@ import org.bolabaden.outrider.fleet.docker.RefusedContainers;
 import org.bolabaden.outrider.fleet.holders.HolderAdmission;
 import org.bolabaden.outrider.fleet.routing.services.ContainerAdmission;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.json.JsonTrees;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -57,6 +60,7 @@ final class DockerFilterUpdater implements AutoCloseable {
 
     private volatile Optional<ContainerListServer> server = Optional.empty();
 
+    private volatile Optional<Cause> fault = Optional.empty();
     private final Deadline heldUntil = Deadline.after(FOR_THE_PEERS);
 
     // The fields below are guarded by this object's lock.
@@ -133,6 +137,7 @@ final class DockerFilterUpdater implements AutoCloseable {
             }
             save(decision);
             failures = 0;
+            fault = Optional.empty();
             // Traefik has no stream to end while it reads the containers.
             return behind ? RETRY : UNTIL_WOKEN;
         } catch (IOException failed) {
@@ -236,11 +241,19 @@ final class DockerFilterUpdater implements AutoCloseable {
 
     private void fail(IOException failed) {
         if (++failures == REPORTED_AT) {
-            events.emit(Event.warn("docker_failed")
-                    .reason("the Docker filter cannot be told which containers are refused: " + failed.getMessage()
-                            + "; a second copy may get clients; run bootstrap.sh, which repairs "
-                            + filter.directory()));
+            fault = Optional.of(Cause.ofConfiguration(
+                    CauseKind.PART,
+                    "docker filter",
+                    "the Docker filter cannot be told which containers are refused",
+                    failed.getMessage() + "; a second copy may get clients",
+                    "Make room in " + filter.directory() + ", or run bootstrap.sh, which repairs it.",
+                    Instant.now()));
         }
+    }
+
+    /** Returns the fault that lasts until the filter has the present list. */
+    Optional<Cause> fault() {
+        return fault;
     }
 
     private void report(Throwable bug) {

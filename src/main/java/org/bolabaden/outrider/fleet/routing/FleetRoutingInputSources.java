@@ -51,7 +51,7 @@ final class FleetRoutingInputSources implements AutoCloseable {
     private final AcmeChallengeRelay relay;
 
     final SettingsFromHaproxyConfig fromOutput;
-    final Optional<DockerFilter> filter;
+
     final BindablePorts ports;
     private final StateDirectoryLossRecovery recovery;
     private final Deadline waitForRecords = Deadline.after(StoredHolders.MAX_WAIT);
@@ -89,7 +89,7 @@ final class FleetRoutingInputSources implements AutoCloseable {
         this.fromOutput = settings.discovery().isPresent()
                 ? SettingsFromHaproxyConfig.read(settings)
                 : SettingsFromHaproxyConfig.NONE;
-        this.filter = DockerFilter.of(settings);
+
         this.ports = new BindablePorts(saved.containers());
         this.recovery = new StateDirectoryLossRecovery(settings, saved);
         this.links = new PeerConnectivityMonitor(
@@ -184,7 +184,7 @@ final class FleetRoutingInputSources implements AutoCloseable {
                 caCertificates.text(configured.settings()),
                 inputs.caCopyFault().get().isEmpty(),
                 relayPort,
-                filter.isPresent());
+                DockerFilter.of(configured.settings()).isPresent());
         return new FleetRoutingInput(
                 configured,
                 own,

@@ -31,6 +31,7 @@ import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.docker.ContainerConditions;
 import org.bolabaden.outrider.fleet.docker.DockerContainerWatcher;
+import org.bolabaden.outrider.fleet.docker.DockerFilter;
 import org.bolabaden.outrider.fleet.holders.StoredHolders;
 import org.bolabaden.outrider.fleet.holders.TurnEligibility;
 import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
@@ -75,7 +76,8 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
     private final RoutesReportedHealthyToPeers healthyRoutes = new RoutesReportedHealthyToPeers(waiters::releaseAll);
 
     private final ObservableValue<RoutingDecision> routing;
-    private final Optional<DockerFilterUpdater> filter;
+    private final BootConfirmation boot = new BootConfirmation();
+    private volatile Optional<DockerFilterUpdater> filter = Optional.empty();
     private final Set<PeriodicWorker> started = new HashSet<>();
 
     // Only the stage's thread uses this field.
@@ -132,7 +134,6 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
                 this::iterate,
                 bug -> events.emit(Event.error("discovery_fault").reason(bug.toString())));
         this.store = new RoutingStateStore(inputs.stateDirectory(), events);
-        BootConfirmation boot = new BootConfirmation();
         boot.begin(store.last().holders(), inputs);
         this.sources = new FleetRoutingInputSources(
                 inputs, store.last(), this::routing, worker::wake, this::announce, events, clock);
@@ -149,7 +150,6 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
         this.routing = new ObservableValue<>(
                 first, (_, next) -> next.previous().results.hasChanged());
         this.handedOn = first;
-        this.filter = sources.filter.map(found -> new DockerFilterUpdater(found, this::routing, boot, sources, events));
     }
 
     /** Returns the last decision. */
@@ -355,6 +355,7 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
         return Stream.of(
                         last.discovered().stream().flatMap(details -> details.causes(now).stream()),
                         last.privateSites(now),
+                        filter.flatMap(DockerFilterUpdater::fault).stream(),
                         last.planned().passthrough().stream()
                                 .flatMap(name -> Stream.concat(name.outOfTurn(now).stream(), name.split(now).stream())))
                 .flatMap(Function.identity())
@@ -364,6 +365,8 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
     @Override
     public synchronized void configure(Configuration running) {
         sources.docker.configure(running);
+        filter = filter.or(() -> DockerFilter.of(running.settings())
+                .map(found -> new DockerFilterUpdater(found, this::routing, boot, sources, events)));
         // Without discovery, only the peers' reports change a decision: they say which nodes are private.
         boolean hasPeers = !PeerList.of(running.settings(), running.registry()).isEmpty();
         ownWorkers()

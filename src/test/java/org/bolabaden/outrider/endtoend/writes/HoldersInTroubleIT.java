@@ -6,11 +6,13 @@ import static org.bolabaden.outrider.endtoend.writes.HoldersIT.EACH_KIND;
 import static org.bolabaden.outrider.endtoend.writes.WrittenFleet.awaitCause;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.bolabaden.outrider.blackbox.Artefact;
 import org.bolabaden.outrider.endtoend.rig.ClientRequest;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.InstalledNode;
 import org.bolabaden.outrider.endtoend.rig.OpenSessions;
 import org.bolabaden.outrider.endtoend.rig.Operator;
 import org.bolabaden.outrider.endtoend.rig.Reports;
@@ -203,5 +205,22 @@ class HoldersInTroubleIT {
         Reports.eventually(() -> assertThatCode(
                         () -> new OpenSessions(sites.fleet, ledger.name(), ledger + "-passed").close())
                 .doesNotThrowAnyException());
+    }
+
+    @Test
+    void aDiscoveryThatIsSwitchedOnByAReloadKeepsASecondCopyOut() throws IOException {
+        Path watcher = alder.installed().path(InstalledNode.ETC + "/watcher.yaml");
+        String whole = Files.readString(watcher);
+        Files.writeString(watcher, whole.replaceAll("(?m)^discovery:.*$", ""));
+        alder.outrider().restart();
+        Reports.eventually(
+                () -> assertThat(alder.outrider().get("/health/ready").status()).isEqualTo(200));
+        Files.writeString(watcher, whole);
+
+        Copy holder = sites.serve(alder, Door.ROUTER).getFirst();
+        sites.awaitRefused(sites.up(holder.project(), alder, holder.project() + "-test"));
+
+        sites.awaitServedBy(holder);
+        sites.assertWritesWentTo(holder);
     }
 }
