@@ -43,6 +43,7 @@ public record ContainerProbeResult(Outcome outcome, String text) {
 
     private static ContainerProbeResult of(ContainerProbes probes, FrontDoorProbe probe, FrontDoorResult result) {
         Outcome outcome = switch (result.kind()) {
+            case UNREADABLE -> Outcome.SERVES;
             case ANSWERED -> result.status() == 404 && probes.found() ? Outcome.FAILS : Outcome.SERVES;
             case REFUSED -> Outcome.FAILS;
             case FAILED, UNCLEAR, SILENT, CLOSED -> probes.worked() ? Outcome.FAILS : Outcome.UNKNOWN;

@@ -67,6 +67,9 @@ final class FailedProbeRemedies {
                     + " listens in a separate network namespace, run Outrider in the same one,"
                     + " for example with 'network_mode: host' for both.";
         }
+        if (result.kind() == FrontDoorResult.Kind.UNREADABLE) {
+            return "Open the site in a browser. To have it verified, shorten its headers, or add X25519 to the curvePreferences of its TLS options.";
+        }
         if (path.known().host().isEmpty()) {
             return "Connect with the service's own client, and read the server's log if that fails too.";
         }

@@ -60,7 +60,7 @@ final class FrontDoorClient {
         try {
             return follow(probe);
         } catch (RuntimeException unreadable) {
-            return FrontDoorResult.without(Kind.UNCLEAR, "gets an answer that Outrider cannot read");
+            return FrontDoorResult.without(Kind.UNREADABLE, "gets an answer that Outrider cannot read");
         }
     }
 
@@ -121,8 +121,13 @@ final class FrontDoorClient {
             };
         } catch (SocketTimeoutException late) {
             return Reply.without(Kind.SILENT, "gets no answer in " + PAGE_TIMEOUT.toSeconds() + " s");
+        } catch (HttpExchange.TooLongException unreadable) {
+            return Reply.without(Kind.UNREADABLE, "gets more than 64 kB of headers");
         } catch (IOException | IllegalArgumentException broken) {
             String why = String.valueOf(broken.getMessage());
+            if (why.contains("handshake_failure")) {
+                return Reply.without(Kind.UNREADABLE, "finds no common key exchange or cipher for TLS");
+            }
             return why.contains("certificate_required") || why.contains("bad_certificate")
                     ? Reply.without(Kind.ANSWERED, "is asked for a client certificate")
                     : Reply.without(

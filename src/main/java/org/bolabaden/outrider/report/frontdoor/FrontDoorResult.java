@@ -31,6 +31,8 @@ record FrontDoorResult(Kind kind, int status, String text, List<FrontDoorProbe> 
         FAILED,
         /** The application has refused this request, and may serve others. */
         UNCLEAR,
+        /** Outrider cannot read the response, or shares no key exchange with the server. Clients may be served. */
+        UNREADABLE,
         /** The connection was taken, and no response came in time. */
         SILENT,
         /** The connection was taken and closed, as by a server that expects another protocol. */

@@ -123,7 +123,7 @@ final class ProbeSuccessHistory {
             case SILENT, CLOSED, UNREACHABLE -> worked;
             case UNCLEAR ->
                 worked && (result.status() != NOT_FOUND || !path.is(Trait.HAND_WRITTEN) || counted.served() == 0);
-            case ANSWERED, NOT_SENT -> false;
+            case ANSWERED, NOT_SENT, UNREADABLE -> false;
         };
     }
 

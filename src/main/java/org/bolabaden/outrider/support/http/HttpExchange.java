@@ -31,15 +31,17 @@ import org.apache.hc.core5.http.message.MessageSupport;
  * the body has been read to its end.
  */
 public final class HttpExchange extends InputStream {
-    private static final int MAX_LINE = 8_192;
-    private static final int MAX_HEADERS = 200;
+    /** The size of the headers that all of Outrider's clients take, as the hop does. */
+    public static final int MAX_HEADER_BYTES = 64 * 1024;
+
+    private static final int MAX_HEADERS = 256;
     // The library's messages quote the server, which may repeat a secret.
     private static final String INVALID = "Invalid Http response";
 
     private final Socket socket;
     private final DefaultBHttpClientConnection connection = new DefaultBHttpClientConnection(
             Http1Config.custom()
-                    .setMaxLineLength(MAX_LINE)
+                    .setMaxLineLength(MAX_HEADER_BYTES)
                     .setMaxHeaderCount(MAX_HEADERS)
                     .build(),
             null,
@@ -47,6 +49,15 @@ public final class HttpExchange extends InputStream {
     private final Map<String, List<String>> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final byte[] octet = new byte[1];
     private InputStream content = InputStream.nullInputStream();
+
+    /** The response has more or longer headers than Outrider reads. Browsers may take them. */
+    public static final class TooLongException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        TooLongException() {
+            super(INVALID);
+        }
+    }
 
     /** Takes a connected socket over. */
     public HttpExchange(Socket socket) {
@@ -80,7 +91,9 @@ public final class HttpExchange extends InputStream {
             }
             connection.flush();
             return receive(method);
-        } catch (HttpException | MessageConstraintException other) {
+        } catch (MessageConstraintException tooLong) {
+            throw new TooLongException();
+        } catch (HttpException other) {
             throw new IOException(INVALID);
         }
     }

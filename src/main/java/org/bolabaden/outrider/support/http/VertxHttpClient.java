@@ -79,6 +79,7 @@ public final class VertxHttpClient {
             tls.setTrustOptions(SystemTrustManager.options(Optional.empty()));
         }
         HttpClient client = vertx.createHttpClient(tls.setKeepAlive(false)
+                .setMaxHeaderSize(HttpExchange.MAX_HEADER_BYTES)
                 .setConnectTimeout(later)
                 .setIdleTimeout(later)
                 .setIdleTimeoutUnit(TimeUnit.MILLISECONDS));

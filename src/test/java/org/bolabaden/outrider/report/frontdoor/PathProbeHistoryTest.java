@@ -73,6 +73,16 @@ class PathProbeHistoryTest {
     }
 
     @Test
+    void anAnswerThatCannotBeReadIsUnverifiedAndNeverAnOutage() {
+        run(10, SERVED);
+        history.probeNow(now);
+
+        assertThat(run(120, FrontDoorResult.without(Kind.UNREADABLE, "")))
+                .endsWith(Result.UNVERIFIED)
+                .doesNotContain(Result.FAILED);
+    }
+
+    @Test
     void aWayToAnotherNodeGetsOneRequestWhenItIsNewOneForEachChangeAndNoneAtRest() {
         assertThat(history.observation(now).result()).isEqualTo(Result.PENDING);
         run(1_000, SERVED);

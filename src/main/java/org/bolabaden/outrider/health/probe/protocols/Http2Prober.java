@@ -19,6 +19,7 @@ import java.nio.ByteBuffer;
 import java.time.Instant;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
 import org.bolabaden.outrider.health.probe.ProbeResultDetails;
+import org.bolabaden.outrider.support.http.HttpExchange;
 
 /**
  * One request over HTTP/2 and its response. Netty's codec converts between bytes and frames in an embedded channel; a
@@ -28,8 +29,6 @@ import org.bolabaden.outrider.health.probe.ProbeResultDetails;
  */
 final class Http2Prober implements Prober {
     static final int MAX_BYTES = 256 * 1024;
-
-    private static final int MAX_HEADER_BYTES = 16 * 1024;
 
     private final Request request;
     private final ResponseHandler handler;
@@ -129,7 +128,7 @@ final class Http2Prober implements Prober {
                 .initialSettings(Http2Settings.defaultSettings()
                         .pushEnabled(false)
                         .maxConcurrentStreams(0)
-                        .maxHeaderListSize(MAX_HEADER_BYTES))
+                        .maxHeaderListSize(HttpExchange.MAX_HEADER_BYTES))
                 .frameListener(new FrameListener())
                 .gracefulShutdownTimeoutMillis(0)
                 .build();

@@ -9,6 +9,7 @@ import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.routes.HopHeaders;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
 import org.bolabaden.outrider.health.probe.ProbeResultDetails;
+import org.bolabaden.outrider.support.http.HttpExchange;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +20,6 @@ import org.jspecify.annotations.Nullable;
  * skipped. A peer cannot make it use unbounded memory: it gives up after 64 KiB of headers, interim ones included.
  */
 public final class HttpProber implements Prober {
-    static final int MAX_HEADER_BYTES = 64 * 1024;
     /** The failure for a response that is not HTTP, or is unreasonably long. */
     static final NextProberAction MALFORMED = new NextProberAction.Failed(Kind.PROTOCOL);
     /** The failure for a response that ends in the middle. */
@@ -75,7 +75,7 @@ public final class HttpProber implements Prober {
 
     private NextProberAction header(byte read) {
         headerBytes++;
-        if (headerBytes > MAX_HEADER_BYTES) {
+        if (headerBytes > HttpExchange.MAX_HEADER_BYTES) {
             return MALFORMED;
         }
         if (read == '\n') {

@@ -13,6 +13,7 @@ import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
 import org.bolabaden.outrider.health.probe.ProbeResultDetails;
+import org.bolabaden.outrider.support.http.HttpExchange;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -188,7 +189,7 @@ class HttpResponseHeadersTest {
     @Test
     void headersMayHave64KibAndNotMore() {
         String head = OK + "A: ";
-        String filler = "b".repeat(HttpProber.MAX_HEADER_BYTES - head.length() - "\r\n\r\n".length());
+        String filler = "b".repeat(HttpExchange.MAX_HEADER_BYTES - head.length() - "\r\n\r\n".length());
 
         assertThat(expecting("A", filler.substring(0, 9)).received(bytes(head + filler + "\r\n\r\n")))
                 .isEqualTo(failed(Kind.HEADER_MISMATCH, "a"));
