@@ -33,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A request that fails in a middleware is no result of any backend. It only has the front pages compared.
  *
  * <p>An ejected backend is tried again by the comparison that ejected it.
+ *
+ * <p>Whatever is done about it, a backend is {@linkplain #blamed blamed} for as long as its own requests fail.
  */
 final class OutlierDetector {
     static final double SUSPICIOUS_SHARE = 0.25;
@@ -62,6 +64,7 @@ final class OutlierDetector {
 
     private final RecentRequestOutcomes recent = new RecentRequestOutcomes();
     private final Map<BackendId, OutlierState> suspicions = new HashMap<>();
+    private final Map<BackendId, String> blamed = new HashMap<>();
     private final Map<BackendId, Instant> lastDown = new HashMap<>();
     private FrontPageProbeResults pages = FrontPageProbeResults.NOT_PROBED;
     private Optional<Instant> suspiciousSince = Optional.empty();
@@ -110,6 +113,7 @@ final class OutlierDetector {
             suspiciousSince = Optional.empty();
             wantsFrontPages = false;
             failing = Optional.empty();
+            blamed.clear();
         }
     }
 
@@ -137,13 +141,43 @@ final class OutlierDetector {
                         backend.id(),
                         (_, before) -> next(backend, before, healthy, now).orElse(null)));
         recent.forget(now, having(Ejection.class));
+        blamed.keySet().retainAll(healthy.ids());
+        healthy.up()
+                .forEach(backend -> blamed.compute(
+                        backend.id(),
+                        (_, before) ->
+                                blame(backend, before != null, healthy, now).orElse(null)));
+        Set<BackendId> unblamed = serving(healthy);
+        unblamed.removeAll(blamed.keySet());
         boolean undecided = !having(Trial.class).isEmpty() || !healthy.doubted().isEmpty();
         failing = suspiciousSince
                 .filter(since -> !now.isBefore(since.plus(LASTING)) && (failing.isPresent() || !undecided))
-                .filter(_ -> recent.since(now.minus(ERRORS_REMEMBERED), serving(healthy))
-                                .bad()
-                        > 0)
-                .flatMap(_ -> SiteWideErrorRate.of(recent.latest(2 * LATEST, serving(healthy))));
+                .filter(_ ->
+                        recent.since(now.minus(ERRORS_REMEMBERED), unblamed).bad() > 0)
+                .flatMap(_ -> SiteWideErrorRate.of(recent.latest(2 * LATEST, unblamed)));
+    }
+
+    /** A trial has the first word wherever one can be made, since it also finds the errors that lie in the requests. */
+    private Optional<String> blame(Backend backend, boolean before, HealthyUndrainedBackends healthy, Instant now) {
+        Set<BackendId> itself = Set.of(backend.id());
+        Set<BackendId> others = new HashSet<>(healthy.ids());
+        others.remove(backend.id());
+        RequestOutcomes own = recent.latest(2 * LATEST, itself);
+        RequestOutcomes theirs = recent.latest(2 * LATEST, others);
+        boolean begins = (suspicions.containsKey(backend.id())
+                        || allowed == Ejections.NONE
+                        || allowed == Ejections.BY_FRONT_PAGE)
+                && isSuspicious(recent.latest(LATEST, itself))
+                && !now.isBefore(suspiciousSince.orElse(now).plus(LASTING));
+        boolean fails = own.failed() > 0
+                && recent.since(now.minus(ERRORS_REMEMBERED), itself).failed() > 0;
+        return (before || begins)
+                        && fails
+                        && theirs.requests() >= LATEST
+                        && theirs.badShare() < own.badShare() / 2
+                        && !Trial.blamesTheRequests(theirs)
+                ? Optional.of(own.toString())
+                : Optional.empty();
     }
 
     /**
@@ -302,6 +336,11 @@ final class OutlierDetector {
 
     Map<BackendId, OutlierState> suspicions() {
         return Map.copyOf(suspicions);
+    }
+
+    /** Returns the evidence against each backend whose requests fail while those of its copies do not. */
+    Map<BackendId, String> blamed() {
+        return Map.copyOf(blamed);
     }
 
     Optional<SiteWideErrorRate> failing() {

@@ -24,18 +24,20 @@ import org.bolabaden.outrider.support.observe.FaultTracker.Changes;
 /** The results of outlier detection at one moment, and their form for plans, events and {@code status}. Pure. */
 record OutlierReport(
         Map<BackendId, OutlierState> suspicions,
+        Map<BackendId, String> blamed,
         Map<ServiceName, SiteWideErrorRate> failing,
         Set<ServiceName> countedApart) {
-    static final OutlierReport NOTHING = new OutlierReport(Map.of(), Map.of(), Set.of());
+    static final OutlierReport NOTHING = new OutlierReport(Map.of(), Map.of(), Map.of(), Set.of());
 
     // The status shows a suspected backend's reduced share only after this time. A suspicion that ends sooner was
     // caused by bad requests, or by a backend that died.
     private static final Duration WORTH_TELLING = Duration.ofSeconds(3);
 
     static OutlierReport of(Map<ServiceName, OutlierDetector> detectors, Instant now) {
-        OutlierReport report = new OutlierReport(new TreeMap<>(), new TreeMap<>(), new HashSet<>());
+        OutlierReport report = new OutlierReport(new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new HashSet<>());
         detectors.forEach((service, detector) -> {
             report.suspicions.putAll(detector.suspicions());
+            report.blamed.putAll(detector.blamed());
             detector.failing().ifPresent(site -> report.failing.put(service, site));
             if (detector.isCountedApart(now)) {
                 report.countedApart.add(service);
@@ -95,30 +97,33 @@ record OutlierReport(
      * @param servers gives the name that a backend has in a followed HAProxy
      */
     List<Cause> causes(Instant now, Instant monotonicNow, Function<BackendId, Optional<String>> servers) {
-        List<Cause> causes = new ArrayList<>();
-
+        Map<BackendId, Cause> causes = new TreeMap<>();
+        blamed.forEach((backend, evidence) ->
+                causes.put(backend, cause(backend, servers.apply(backend), "it keeps its traffic", evidence, now)));
         suspicions.forEach((backend, suspicion) -> {
             if (!(suspicion instanceof Trial trial)
                     || monotonicNow.isAfter(trial.suspected().plus(WORTH_TELLING))) {
-                causes.add(cause(backend, servers.apply(backend), suspicion, now));
+                String effect = suspicion instanceof Ejection
+                        ? "the other copies serve its traffic"
+                        : "it gets a small share of the traffic to test its recovery";
+                causes.put(backend, cause(backend, servers.apply(backend), effect, suspicion.evidence(), now));
             }
         });
-        return causes;
+        return List.copyOf(causes.values());
     }
 
-    private static Cause cause(BackendId backend, Optional<String> server, OutlierState suspicion, Instant now) {
+    private static Cause cause(
+            BackendId backend, Optional<String> server, String effect, String evidence, Instant now) {
         String service = backend.service().value();
         return new Cause(
                 CauseKind.OUTLIER,
                 backend.toString(),
                 Condition.TROUBLE,
                 server.map(name -> "server " + name).orElse("a backend of " + service) + " fails clients' requests",
-                suspicion instanceof Ejection
-                        ? "the other copies serve its traffic"
-                        : "it gets a small share of the traffic to test its recovery",
-                backend.endpoint() + ": its check passes, but " + suspicion.evidence(),
+                effect,
+                backend.endpoint() + ": its check passes, but " + evidence,
                 "Look at that backend's log, at what it depends on, such as a database or an auth server,"
-                        + " and at the network to it. It gets its traffic back automatically once it recovers.",
+                        + " and at the network to it. The fault ends once its requests succeed.",
                 now,
                 new Cause.About(
                         Optional.empty(),

@@ -50,6 +50,22 @@ class OutlierDetectorTest {
     }
 
     @Test
+    void aServerThatIsOnlyWatchedIsBlamedAloneForAsLongAsItsRequestsFail() {
+        Random random = new Random(1);
+        SimulatedSite.Failing half = (backend, _) -> backend.equals(SICK) && random.nextBoolean();
+        site.isOnlyWatched();
+        site.run(15, 7, half);
+
+        for (int second = 0; second < 120; second++) {
+            site.run(1, 7, half);
+            assertThat(site.report().blamed()).containsOnlyKeys(SICK.id());
+            assertThat(site.report().failing()).isEmpty();
+        }
+        site.run(8, 7, (_, _) -> false);
+        assertThat(site.report().blamed()).isEmpty();
+    }
+
+    @Test
     void aLocalBackendIsEjectedForItsFrontPageAloneSinceItsPeersHaveNoClientsToCompare() {
         SimulatedSite local = new SimulatedSite(LOCAL, COPY);
 

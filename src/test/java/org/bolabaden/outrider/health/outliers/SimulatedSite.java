@@ -32,6 +32,7 @@ final class SimulatedSite {
     private Set<Backend> frontPageFailsAt = Set.of();
     private Instant now = Instant.EPOCH;
     private int requests;
+    private boolean errors = true;
 
     /** Whether the request with that number fails at that backend. */
     interface Failing {
@@ -40,6 +41,11 @@ final class SimulatedSite {
 
     SimulatedSite(Backend... backends) {
         this.backends = List.of(backends);
+    }
+
+    void isOnlyWatched() {
+        detector.allow(PoolBalancingConfig.Ejections.NONE);
+        errors = false;
     }
 
     void frontPageFailsAt(Backend... some) {
@@ -77,7 +83,7 @@ final class SimulatedSite {
                         detector.suspicions(),
                         Set.of(),
                         Map.of(),
-                        new WeightController.Rules(Optional.empty(), true, false),
+                        new WeightController.Rules(Optional.empty(), errors, false),
                         true,
                         false,
                         false,
