@@ -45,7 +45,7 @@ public final class OutriderCommand extends BaseCommand {
      * of them takes several times as long as most commands do.
      */
     public CommandLine line(String... args) {
-        CommandLine line = new CommandLine(this);
+        CommandLine line = new CommandLine(this).setExpandAtFiles(false);
         named(List.of(args)).map(List::<Class<?>>of).orElse(COMMANDS).forEach(line::addSubcommand);
         Help.group(line);
         return line;

@@ -32,4 +32,14 @@ class OutriderCommandTest {
     void whatListsOrSuggestsCommandsHasThemAll(String word) {
         assertThat(built(word)).isEqualTo(built()).hasSizeGreaterThan(1);
     }
+
+    @Test
+    void aWordThatBeginsWithAnAtSignIsAWord() {
+        assertThat(new OutriderCommand()
+                        .line()
+                        .parseArgs("drain", "shop", "--reason", "@pom.xml")
+                        .subcommand()
+                        .matchedOptionValue("--reason", ""))
+                .isEqualTo("@pom.xml");
+    }
 }
