@@ -56,8 +56,9 @@ final class ConfigurationWiring {
     @Produces
     @Singleton
     static DrainManager drains(StageContext context, Supplier<PeerDrainSupplier> peers) {
+        // A dry run keeps its drains with its observations, so that they never come into force.
         return new DrainManager(
-                context.stateDirectory(),
+                context.stateDirectory().resolve(context.settings().haproxy().observed() ? "history" : ""),
                 context.settings().node(),
                 peers,
                 context.events(),

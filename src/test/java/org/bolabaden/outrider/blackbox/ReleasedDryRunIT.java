@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.blackbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -13,6 +14,7 @@ import java.util.TreeMap;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.released.Released;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -46,6 +48,29 @@ class ReleasedDryRunIT {
             Artefact.Ended printed = FollowedFarm.type(sidecar, "observed", "--since", "2000-01-01T00:00:00Z");
             assertThat(printed.out()).contains(recorded.findValuesAsText("server"));
             assertThat(sidecar.events().toString()).doesNotContain("state_unreadable");
+        }
+    }
+
+    @Test
+    void aDrainOfADryRunDoesNotComeIntoForceAfterIt(@TempDir Path directory) {
+        try (HaproxyProcess haproxy = HaproxyProcess.of(HaproxyVersion.V2_6)
+                        .backend("plain", "server one 127.0.0.1:1")
+                        .start();
+                Sidecar sidecar = new Sidecar(directory.resolve("none"))) {
+            sidecar.environment("OUTRIDER_API_LISTEN", "127.0.0.1:" + sidecar.port())
+                    .environment(
+                            "OUTRIDER_STATE_DIR", directory.resolve("state").toString())
+                    .start("--haproxy", haproxy.socket(), "--observe");
+            await().atMost(Sidecar.TIMEOUT)
+                    .until(() -> FollowedFarm.type(sidecar, "drain", "plain/one", "--force")
+                                    .exit()
+                            == 0);
+            sidecar.stop();
+
+            assertThat(sidecar.start("--haproxy", haproxy.socket())
+                            .get("/api/v1/drains")
+                            .body())
+                    .isEqualTo("[]");
         }
     }
 
