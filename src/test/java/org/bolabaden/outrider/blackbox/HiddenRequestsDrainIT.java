@@ -11,7 +11,6 @@ import java.io.InputStreamReader;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -67,26 +66,23 @@ class HiddenRequestsDrainIT {
     }
 
     @Test
-    void anIdleClientOfAPlainSiteDoesNotHoldUpTheWait() throws IOException {
+    @Tag("long")
+    void anIdleClientOfAPlainSiteHoldsUpTheWaitOnlyWhileTraefikKeepsItsConnection() throws IOException {
         try (ListedSite site = new ListedSite("", new HttpServerOptions());
                 Socket _ = site.open(REQUEST, "200")) {
             site.addSpare();
 
-            Artefact.Ended idle = drain(site.sidecar, site.first(), "20s");
+            Artefact.Ended idle = drain(site.sidecar, site.first(), "110s");
 
             assertThat(idle.exit()).as(idle.out()).isZero();
         }
     }
 
     @Test
-    @Tag("long")
-    void theWaitLastsWhileAWebSocketIsSilentForLongerThanTraefikKeepsAnIdleConnection() throws IOException {
+    void theWaitLastsWhileAWebSocketIsOpen() throws IOException {
         try (ListedSite site = new ListedSite("", new HttpServerOptions());
                 Socket _ = site.open(UPGRADE, "101")) {
             site.addSpare();
-            await().pollDelay(Duration.ofSeconds(92))
-                    .atMost(Duration.ofMinutes(2))
-                    .until(site.sidecar::isRunning);
 
             assertWaits(site.sidecar, site.first());
         }
@@ -94,7 +90,7 @@ class HiddenRequestsDrainIT {
 
     @Test
     @Tag("long")
-    void theWaitLastsWhileASilentWebSocketIsOpenAtAContainerThatHasHadOne() throws IOException {
+    void theWaitLastsWhileASilentWebSocketIsOpenAtAContainer() throws IOException {
         Pki pki = new Pki(directory.resolve("authority"));
         try (LabelledNode one = new LabelledNode("node1", directory, pki, true);
                 LabelledNode two = new LabelledNode("node2", directory, pki)) {
@@ -103,7 +99,7 @@ class HiddenRequestsDrainIT {
             join(one, two);
             one.awaitHealthy(HOST, 2);
             String backend = HOST + "/127.0.0.1:" + one.traefik().port("websecure");
-            assertThat(webSocket(one, "2").join()).isEqualTo("101");
+
             CompletableFuture<String> socket = webSocket(one, "120");
 
             assertWaits(one.sidecar(), backend);

@@ -48,10 +48,7 @@ public final class DrainCommand extends JsonOutputBaseCommand {
     @Option(names = "--wait", description = "Wait until the last session has ended")
     private boolean wait;
 
-    @Option(
-            names = "--timeout",
-            paramLabel = "TIME",
-            description = "How long to wait (default: 60s, and 2m for a site in maintenance mode)")
+    @Option(names = "--timeout", paramLabel = "TIME", description = "How long to wait (default: 2m)")
     private @Nullable String timeout;
 
     @Option(names = "--force", description = "Drain even the last healthy backend of a service, or a primary")
@@ -85,7 +82,7 @@ public final class DrainCommand extends JsonOutputBaseCommand {
             report.print(terminal);
         }
         DrainWait.Outcome outcome = wait
-                ? new DrainWait(terminal, sidecar, json()).until(drain, waitLimit.orElse(DrainWait.usualLimit(drain)))
+                ? new DrainWait(terminal, sidecar, json()).until(drain, waitLimit.orElse(DrainWait.USUAL_LIMIT))
                 : new DrainWait.Outcome(drain, isClosedEverywhere(terminal, drain, report));
         // Each warning about a closed site names a way by which clients may still write.
         boolean inDoubt = wait

@@ -19,6 +19,9 @@ import org.bolabaden.outrider.report.api.json.DrainsJson.Drain;
  * @param quiet whether to print no progress
  */
 record DrainWait(Terminal terminal, SidecarClient sidecar, boolean quiet) {
+    /** The wait may last until Traefik ends its idle connections, which it keeps for 90 s. */
+    static final Duration USUAL_LIMIT = Duration.ofMinutes(2);
+
     private static final Duration POLL = Duration.ofMillis(250);
     private static final Duration MIN_READ = Duration.ofSeconds(2);
 
@@ -29,11 +32,6 @@ record DrainWait(Terminal terminal, SidecarClient sidecar, boolean quiet) {
      * @param done whether no session is left
      */
     record Outcome(Drain drain, boolean done) {}
-
-    /** The wait for a closed site may last until Traefik ends its idle connections, which it keeps for 90 s. */
-    static Duration usualLimit(Drain drain) {
-        return Duration.ofMinutes(drain.closes().isPresent() ? 2 : 1);
-    }
 
     /** Waits at most for the timeout, even across a restart of the sidecar. The drain stays in force in any case. */
     Outcome until(Drain started, Duration timeout) throws IOException, InterruptedException {
@@ -48,12 +46,9 @@ record DrainWait(Terminal terminal, SidecarClient sidecar, boolean quiet) {
             if (waited.compareTo(timeout) >= 0) {
                 printResult(terminal.bad(left + " after " + timeout.toSeconds() + " s; "
                         + (DrainText.isDryRun(drain) ? "a dry run moves no client" : "the drain stays in force")));
-                if (started.closes().isPresent() && DrainText.sessions(drain) > 0) {
+                if (DrainText.sessions(drain) > 0 && !DrainText.isDryRun(drain)) {
                     printResult(
-                            "WebSockets and streams last until the application ends them: stop or restart its containers, and repeat this command");
-                } else if (DrainText.sessions(drain) > 0 && !DrainText.isDryRun(drain)) {
-                    printResult(
-                            "in Traefik, an idle connection can look like a silent stream until it closes after 90 s: repeat this command to wait longer");
+                            "Traefik closes an idle connection after 90 s, but a WebSocket or a stream lasts until the application ends it");
                 }
                 return new Outcome(drain, false);
             }

@@ -38,9 +38,6 @@ import org.bolabaden.outrider.health.drain.SiteHold;
 import org.bolabaden.outrider.health.probe.socket.TcpConnectionIdleTimes;
 import org.bolabaden.outrider.health.probe.socket.TcpInfoReader;
 import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
-import org.bolabaden.outrider.health.verdicts.BackendHealth;
-import org.bolabaden.outrider.health.verdicts.BackendVerdict;
-import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.plan.LatestPlan;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
@@ -52,15 +49,15 @@ import org.jboss.logging.Logger;
  * Tells what this node's Traefik still sends to drained backends.
  *
  * <p>Traefik's API shows whether a backend gets new requests. Nothing of Traefik counts the running ones: its metrics
- * count a request when it ends, and never if the client leaves during the response. So they are counted by the
- * connections to the backend, as {@link TcpConnectionIdleTimes} explains.
+ * count a request when it ends, and never if the client leaves during the response. So a drain counts every connection
+ * to the backend, since a silent stream looks like one of the idle connections that Traefik keeps for 90 s.
  */
 @Singleton
 public final class TraefikDrainProgress {
     private static final Logger LOG = Logger.getLogger(TraefikDrainProgress.class);
 
     private final RunningConfiguration configuration;
-    private final HealthTracker healthTracker;
+
     private final DrainManager drainManager;
     private final LatestPlan latestPlan;
     private final RoutingDecisionLoop discoveryLoop;
@@ -84,24 +81,16 @@ public final class TraefikDrainProgress {
      * @param addresses where its requests are counted
      */
     private record Drained(
-            Service service, Backend backend, boolean serving, Map<InetSocketAddress, Carries> addresses) {
-
-        List<TcpConnectionIdleTimes> carrying(Carries what, List<TcpConnectionIdleTimes> connections) {
-            return connections.stream()
-                    .filter(connection -> addresses.get(connection.server()) == what)
-                    .toList();
-        }
-    }
+            Service service, Backend backend, boolean serving, Map<InetSocketAddress, Carries> addresses) {}
 
     TraefikDrainProgress(
             RunningConfiguration configuration,
-            HealthTracker healthTracker,
             DrainManager drainManager,
             LatestPlan latestPlan,
             RoutingDecisionLoop discoveryLoop,
             TraefikMetricsExporter traefikMetrics) {
         this.configuration = configuration;
-        this.healthTracker = healthTracker;
+
         this.drainManager = drainManager;
         this.latestPlan = latestPlan;
         this.discoveryLoop = discoveryLoop;
@@ -118,39 +107,48 @@ public final class TraefikDrainProgress {
         List<Drained> drained =
                 Stream.concat(ofHttp(traefik).stream(), passedThrough(traefik)).toList();
         List<TcpConnectionIdleTimes> connections = connections(drained.stream().map(Drained::addresses));
-        Map<BackendId, BackendHealth> health = healthTracker.snapshot();
-        OpenStreamCounter counter = new OpenStreamCounter(traefik, traefikMetrics);
         Map<BackendId, BackendSessionCounter.Busy> busy = new HashMap<>();
         for (Drained one : drained) {
-            // A backend that hangs always has a check waiting, and would never count as empty.
-            BackendHealth known = health.get(one.backend().id());
-            boolean down = known != null && known.verdict().status() == BackendVerdict.Status.DOWN;
-            long sessions = one.carrying(Carries.SESSION, connections).size()
-                    + Math.max(down ? 0 : running(one.addresses(), connections), streams(one, connections, counter));
-            busy.put(one.backend().id(), new BackendSessionCounter.Busy(sessions, one.serving()));
+            List<TcpConnectionIdleTimes> own = connections.stream()
+                    .filter(connection -> one.addresses().containsKey(connection.server()))
+                    .toList();
+            busy.put(one.backend().id(), new BackendSessionCounter.Busy(sessions(one, own, traefik), one.serving()));
         }
         return busy;
     }
 
-    /**
-     * Counts the connections whose times cannot show that they are idle. Nearly every plain HTTP site has idle ones, so
-     * there it takes a sign of a stream, unless the site is closed for a migration. A redeploy ends such streams.
-     */
-    private long streams(Drained drained, List<TcpConnectionIdleTimes> connections, OpenStreamCounter counter) {
-        Service service = drained.service();
-        boolean listed =
-                service.section() == RegistrySection.HTTP && service.route().isEmpty();
-        List<TcpConnectionIdleTimes> http1 = drained.carrying(Carries.HTTP1, connections);
-        List<TcpConnectionIdleTimes> shared = drained.carrying(Carries.SHARED_REQUESTS, connections);
-        if (isClosed(service)) {
-            return counter.shared(shared, listed) + counter.possible(http1, listed);
+    private long sessions(Drained drained, List<TcpConnectionIdleTimes> connections, TraefikConfig traefik) {
+        if (connections.isEmpty() || drained.addresses().containsValue(Carries.SESSION)) {
+            return connections.size();
         }
-        boolean redeploy = drainManager
-                .inForce()
-                .covering(service, drained.backend())
-                .flatMap(Drain::reason)
-                .equals(Optional.of(DrainRequest.REDEPLOY));
-        return redeploy ? 0 : counter.shared(shared, listed) + counter.likely(http1, listed);
+        Service service = drained.service();
+        // A redeploy ends the streams, whose clients reconnect, and waits only for requests.
+        if (!isClosed(service)
+                && drainManager
+                        .inForce()
+                        .covering(service, drained.backend())
+                        .flatMap(Drain::reason)
+                        .equals(Optional.of(DrainRequest.REDEPLOY))) {
+            return running(drained.addresses(), connections);
+        }
+        // The counters prove nothing for a backend of services.yaml, since Outrider rewrites its services.
+        return service.route().isPresent() && haveAllEnded(drained.addresses().keySet(), traefik)
+                ? 0
+                : connections.size();
+    }
+
+    private boolean haveAllEnded(Set<InetSocketAddress> servers, TraefikConfig traefik) {
+        NestedServiceServerFinder tree =
+                new NestedServiceServerFinder(traefik.http().services());
+        Set<String> services = tree.services().keySet().stream()
+                .filter(name -> tree.servers(name).stream()
+                        .flatMap(url -> literal(url).stream())
+                        .anyMatch(servers::contains))
+                .collect(Collectors.toSet());
+        return traefik.http().routers().values().stream()
+                        .filter(router -> services.contains(router.service()))
+                        .allMatch(router -> router.tlsOptions().isPresent())
+                && traefikMetrics.haveAllEnded(services);
     }
 
     private boolean isClosed(Service service) {
@@ -184,7 +182,7 @@ public final class TraefikDrainProgress {
     public Optional<String> uncounted() {
         try {
             if (poller.running().isPresent()) {
-                var _ = TcpInfoReader.acceptedAt(Set.of());
+                var _ = TcpInfoReader.to(Set.of(), Set.of());
             }
             return Optional.empty();
         } catch (IOException untold) {
@@ -205,10 +203,7 @@ public final class TraefikDrainProgress {
         Drains inForce = drainManager.inForce();
         Set<BackendId> ids = inForce.among(configuration.services());
         Set<DrainId> drains = inForce.all().stream().map(Drain::id).collect(Collectors.toSet());
-        Set<Endpoint> stillInUse = configuration.services().backends().stream()
-                .filter(backend -> !ids.contains(backend.id()))
-                .map(Backend::address)
-                .collect(Collectors.toSet());
+
         List<Drained> drained = new ArrayList<>();
         for (ServicePlan plan : latestPlan.expected().services().values()) {
             Service service = plan.service();
@@ -218,11 +213,7 @@ public final class TraefikDrainProgress {
                     continue;
                 }
                 if (service.route().isEmpty()) {
-                    written(
-                                    service,
-                                    server,
-                                    poller.loadedServices().during(drains),
-                                    isClosed(service) ? Set.of() : stillInUse)
+                    written(service, server, poller.loadedServices().during(drains))
                             .ifPresent(drained::add);
                 } else if (backend.local()) {
                     drained.add(new Drained(
@@ -281,8 +272,7 @@ public final class TraefikDrainProgress {
     }
 
     /** Describes a backend of services.yaml; empty if Traefik does not show its service. */
-    private Optional<Drained> written(
-            Service service, ServerPlan server, Optional<NestedServiceServerFinder> loaded, Set<Endpoint> stillInUse) {
+    private Optional<Drained> written(Service service, ServerPlan server, Optional<NestedServiceServerFinder> loaded) {
         String name = service.name().value() + "@file";
         if (loaded.isPresent() && !loaded.get().services().containsKey(name)) {
             return Optional.empty();
@@ -299,14 +289,12 @@ public final class TraefikDrainProgress {
                                         .equals(Endpoint.of(url))
                                 || (address.isPresent() && address.equals(literal(url))));
         boolean http1 = !backend.tls() && !backend.protocol().http2();
-        // A connection does not show for which service it is used. At a plain address that others share, their requests
-        // would hold up each drain.
-        boolean counted = !isCountedByItsNode(backend) && !(http1 && stillInUse.contains(backend.address()));
+
         return Optional.of(new Drained(
                 service,
                 backend,
                 serving && !hasPage(service, loaded),
-                address.filter(_ -> counted)
+                address.filter(_ -> !isCountedByItsNode(backend))
                         .map(at -> Map.of(at, http1 ? Carries.HTTP1 : Carries.SHARED_REQUESTS))
                         .orElse(Map.of())));
     }
@@ -368,7 +356,7 @@ public final class TraefikDrainProgress {
     }
 
     // A name in a label may be one that only Traefik's network resolves.
-    static Optional<InetSocketAddress> literal(URI url) {
+    private static Optional<InetSocketAddress> literal(URI url) {
         Endpoint server = Endpoint.of(url);
         return HostName.literal(server.host()).map(host -> new InetSocketAddress(host, server.port()));
     }

@@ -1,7 +1,6 @@
 package org.bolabaden.outrider.fleet.traefik;
 
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
@@ -27,15 +26,5 @@ final class IdleHttpsServiceDetector {
                         Double::sum));
         unfinished.keySet().retainAll(services);
         return !unfinished.isEmpty() && unfinished.values().stream().allMatch(count -> count == 0);
-    }
-
-    static boolean haveHadStreams(String page, Set<String> services) {
-        Set<String> streaming = new HashSet<>();
-        PrometheusTextParser.read(page, METRICS, sample -> {
-            if (TraefikRequestCounts.STREAMS.contains(sample.label("protocol"))) {
-                streaming.add(sample.label("service"));
-            }
-        });
-        return streaming.stream().anyMatch(services::contains);
     }
 }

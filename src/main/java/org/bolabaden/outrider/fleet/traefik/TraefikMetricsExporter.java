@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Stage;
@@ -281,21 +280,17 @@ public final class TraefikMetricsExporter implements MetricsWriter.Source, Stage
 
     /** Asks Traefik now, and returns true if every request of those HTTPS services is known to have ended. Blocks. */
     public boolean haveAllEnded(Set<String> traefikServices) {
-        return requestsShow(page -> IdleHttpsServiceDetector.areNone(page, traefikServices));
-    }
 
-    /** Asks Traefik now, and returns true if it has counted a WebSocket or an event stream of those services. Blocks. */
-    public boolean haveHadStreams(Set<String> traefikServices) {
-        return requestsShow(page -> IdleHttpsServiceDetector.haveHadStreams(page, traefikServices));
-    }
-
-    private boolean requestsShow(Predicate<String> test) {
         Optional<URI> from = url.get().filter(_ -> isUp());
         try {
             return from.isPresent()
-                    && test.test(TraefikHttpClient.metrics(
-                                    from.get(), IdleHttpsServiceDetector.METRICS, TraefikHttpClient.Response.NONE)
-                            .text());
+                    && IdleHttpsServiceDetector.areNone(
+                            TraefikHttpClient.metrics(
+                                            from.get(),
+                                            IdleHttpsServiceDetector.METRICS,
+                                            TraefikHttpClient.Response.NONE)
+                                    .text(),
+                            traefikServices);
         } catch (IOException silent) {
             return false;
         }

@@ -2,9 +2,7 @@ package org.bolabaden.outrider.health.probe.socket;
 
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * What the kernel knows of the last traffic on a client's TCP connection. Pure.
@@ -30,8 +28,6 @@ public record TcpConnectionIdleTimes(
     private static final Duration CONFIRMATION = Duration.ofMillis(100);
     // TCP delays an acknowledgement for at most half a second. A later one answers a keep-alive probe.
     private static final Duration DELAYED_ACKNOWLEDGEMENT = Duration.ofSeconds(1);
-    // Even a busy proxy passes data on within this time.
-    private static final Duration MAX_PROXY_DELAY = Duration.ofMillis(500);
 
     /**
      * Returns true if an HTTP request seems to be running on the connection.
@@ -45,28 +41,6 @@ public record TcpConnectionIdleTimes(
         return unread
                 || isWaiting(sinceSent.get(), sinceReceived.get(), http1)
                 || isArriving(sinceSent.get(), sinceReceived.get());
-    }
-
-    /**
-     * Returns true if this connection's last data, in either direction, passed that client's connection to the proxy at
-     * the same time.
-     */
-    public boolean mayBeTunnelOf(TcpConnectionIdleTimes client) {
-        return coincide(sinceSent, client.sinceReceived) || coincide(sinceReceived, client.sinceSent);
-    }
-
-    /** Returns true if the connection has carried data, but none in either direction for that long. */
-    public boolean isSilentFor(Duration time) {
-        return Stream.concat(sinceSent.stream(), sinceReceived.stream())
-                .min(Comparator.naturalOrder())
-                .filter(silence -> silence.compareTo(time) >= 0)
-                .isPresent();
-    }
-
-    private static boolean coincide(Optional<Duration> one, Optional<Duration> other) {
-        return one.isPresent()
-                && other.isPresent()
-                && one.get().minus(other.get()).abs().compareTo(MAX_PROXY_DELAY) < 0;
     }
 
     private boolean isWaiting(Duration sent, Duration received, boolean http1) {

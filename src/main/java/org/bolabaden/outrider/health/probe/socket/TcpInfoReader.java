@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -39,7 +38,7 @@ public final class TcpInfoReader {
     private static final int ATTRIBUTE = 4;
 
     // Offsets in inet_diag_msg.
-    private static final int LOCAL_PORT = 4;
+
     private static final int REMOTE_PORT = 6;
     private static final int REMOTE_ADDRESS = 24;
     private static final int UNREAD = 56;
@@ -54,14 +53,14 @@ public final class TcpInfoReader {
 
     private final SystemCalls calls;
     private final SystemCallNumbers numbers = SystemCallNumbers.ofThisMachine().orElseThrow();
-    private final BiPredicate<Integer, InetSocketAddress> filter;
+    private final Set<InetSocketAddress> servers;
     private final Set<Long> leftOut;
     private final List<TcpConnectionIdleTimes> found = new ArrayList<>();
 
-    private TcpInfoReader(SystemCalls calls, BiPredicate<Integer, InetSocketAddress> filter, Set<Long> leftOut) {
+    private TcpInfoReader(SystemCalls calls, Set<InetSocketAddress> servers, Set<Long> leftOut) {
         this.leftOut = leftOut;
         this.calls = calls;
-        this.filter = filter;
+        this.servers = servers;
     }
 
     /**
@@ -70,22 +69,14 @@ public final class TcpInfoReader {
      *
      * @throws IOException if the kernel does not tell, or this program makes no system calls on this processor
      */
-    static List<TcpConnectionIdleTimes> to(Set<InetSocketAddress> servers, Set<Long> leftOut) throws IOException {
-        return matching((_, remote) -> servers.contains(remote), leftOut);
-    }
+    public static List<TcpConnectionIdleTimes> to(Set<InetSocketAddress> servers, Set<Long> leftOut)
+            throws IOException {
 
-    /** Returns the connections that were accepted at these ports. Their {@code server} is the remote end. */
-    public static List<TcpConnectionIdleTimes> acceptedAt(Set<Integer> ports) throws IOException {
-        return matching((localPort, _) -> ports.contains(localPort), Set.of());
-    }
-
-    private static List<TcpConnectionIdleTimes> matching(
-            BiPredicate<Integer, InetSocketAddress> filter, Set<Long> leftOut) throws IOException {
         SystemCalls calls = SystemCalls.ofThisMachine()
                 .orElseThrow(() ->
                         new IOException("TCP connection statistics are available only on Linux for x86-64 and arm64"));
         try {
-            return new TcpInfoReader(calls, filter, leftOut).read();
+            return new TcpInfoReader(calls, servers, leftOut).read();
         } finally {
             calls.free();
         }
@@ -178,8 +169,7 @@ public final class TcpInfoReader {
         socket.get(REMOTE_ADDRESS, address);
 
         InetSocketAddress server = new InetSocketAddress(InetAddress.getByAddress(address), port(socket, REMOTE_PORT));
-        if (!filter.test(port(socket, LOCAL_PORT), server)
-                || leftOut.contains(Integer.toUnsignedLong(socket.getInt(INODE)))) {
+        if (!servers.contains(server) || leftOut.contains(Integer.toUnsignedLong(socket.getInt(INODE)))) {
             return;
         }
         for (int at = SOCKET; at < socket.limit(); at += aligned(socket.getShort(at))) {
