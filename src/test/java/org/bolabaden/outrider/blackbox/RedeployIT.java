@@ -217,7 +217,7 @@ class RedeployIT {
     }
 
     @Test
-    void whatNobodyElseServesIsReplacedOnlyWhenOneIsTold() {
+    void whatNobodyElseServesNeedsConsentAndIsNoSuccess() {
         there.kill();
         try {
             sidecar.awaitStatus("node2:" + there.port(), "down");
@@ -229,7 +229,8 @@ class RedeployIT {
             assertThat(asked.exit()).isEqualTo(2);
             assertThat(asked.out()).isEmpty();
 
-            assertThat(told.exit()).isZero();
+            assertThat(told.exit()).isOne();
+            assertThat(told.err()).contains("clients may have failed");
             assertThat(told.out()).isEqualTo("done\n");
         } finally {
             there.start();

@@ -18,6 +18,7 @@ public enum ManualSection {
     THIRD_HOST("docs/get-started.md", "A third host", "sh"),
     COPIES("docs/deploy.md", "High availability", "yaml"),
     UPDATE("docs/deploy.md", "Updates and zero-downtime deploys", "sh console"),
+    ALL_HOSTS("docs/deploy.md", "Update all hosts", "sh"),
     MAINTENANCE("docs/deploy.md", "Maintenance mode", "console"),
     REBOOT("docs/deploy.md", "Reboot a host", "console console console"),
     LOCAL_SITE(ManualSection.EXAMPLES, "Keep a site local", "yaml console"),

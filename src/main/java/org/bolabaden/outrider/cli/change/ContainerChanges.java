@@ -1,7 +1,5 @@
 package org.bolabaden.outrider.cli.change;
 
-import java.util.Collection;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -81,50 +79,51 @@ record ContainerChanges(List<ContainerRun> before, List<ContainerRun> now) {
                 .collect(Collectors.toSet());
     }
 
-    /** Returns the predecessor of each container that has another image. */
-    Map<ContainerRun, ContainerRun> withNewImages() {
-        Map<ContainerRun, ContainerRun> all = new LinkedHashMap<>();
-        now.forEach(one -> predecessor(one)
-                .filter(old -> !old.imageId().equals(one.imageId()))
-                .ifPresent(old -> all.put(one, old)));
-        return all;
+    /** Returns the earlier containers that ran, and are gone. */
+    private Stream<ContainerRun> replaced() {
+        return before.stream()
+                .filter(old ->
+                        old.runs() && now.stream().noneMatch(one -> one.id().equals(old.id())));
     }
 
-    /** Returns the words that name the earlier images in a sentence: of all that have a new one, or else of these. */
-    String earlierImages(List<ContainerRun> blamed) {
-        Collection<ContainerRun> replaced = withNewImages().values();
-        String images = (replaced.isEmpty()
-                        ? before.stream()
-                                .filter(old ->
-                                        blamed.isEmpty() || blamed.stream().anyMatch(old::hasPlaceOf))
-                        : replaced.stream())
-                .filter(ContainerRun::runs)
-                .map(ContainerChanges::imageOf)
-                .distinct()
-                .collect(Collectors.joining(", "));
+    /** Returns the words that name the images of the replaced containers in a sentence. */
+    String earlierImages() {
+        String images = replaced().map(this::imageOf).distinct().collect(Collectors.joining(", "));
         return images.isEmpty() ? "" : " (the image was " + images + ")";
     }
 
-    /** After a pull has taken its tag, Docker names an image by its id. */
-    static String imageOf(ContainerRun run) {
-        return ContainerSummary.of(run.name(), run.container().image())
-                .flatMap(ContainerSummary::image)
-                .orElse("");
+    /** Returns the tag of an earlier container's image, with the image's id if that tag has moved. */
+    String imageOf(ContainerRun old) {
+        boolean moved = now.stream()
+                .anyMatch(one -> one.tag().equals(old.tag()) && !one.imageId().equals(old.imageId()));
+        return ContainerSummary.shown(old.tag())
+                + (moved ? " with the id " + ContainerSummary.shown(old.imageId()) : "");
     }
 
     /**
-     * Returns the part of {@link #withNewImages} that a rollback takes back. A database that has started well keeps its new
-     * image, since that may have converted its files.
+     * Returns the earlier containers that a rollback starts again, the oldest first. A database that has started well
+     * stays, since it may have converted its files.
      *
      * @param suspects the names of the containers that have sites, or have failed
      */
-    Map<ContainerRun, ContainerRun> toRestore(Set<String> suspects) {
-        Map<ContainerRun, ContainerRun> all = withNewImages();
-        Set<String> images = all.keySet().stream()
-                .filter(one -> !one.keepsData() || !Collections.disjoint(suspects, namesOf(Stream.of(one))))
+    List<ContainerRun> toRestore(Set<String> suspects) {
+        Set<String> images = replaced()
+                .filter(old -> !old.keepsData()
+                        || suspects.contains(old.name())
+                        || now.stream().noneMatch(one -> one.hasPlaceOf(old) && !suspects.contains(one.name())))
                 .map(ContainerRun::imageId)
                 .collect(Collectors.toSet());
-        all.keySet().removeIf(one -> !images.isEmpty() && !images.contains(one.imageId()));
-        return all;
+        return replaced()
+                .filter(old -> images.isEmpty() || images.contains(old.imageId()))
+                .toList()
+                .reversed();
+    }
+
+    /** Returns the new containers that have the place of these earlier ones, or have failed. */
+    List<ContainerRun> inTheWayOf(List<ContainerRun> earlier, List<ContainerRun> failed) {
+        return now.stream()
+                .filter(one -> before.stream().noneMatch(old -> old.id().equals(one.id())))
+                .filter(one -> Stream.concat(earlier.stream(), failed.stream()).anyMatch(one::hasPlaceOf))
+                .toList();
     }
 }

@@ -15,6 +15,7 @@ import org.bolabaden.outrider.features.redeploy.RedeploysResource;
 import org.bolabaden.outrider.features.traefik.LocalCopies;
 import org.bolabaden.outrider.fleet.docker.ContainerRun;
 import org.bolabaden.outrider.health.drain.SiteHold;
+import org.bolabaden.outrider.support.time.Deadline;
 
 /**
  * Holds and releases the requests of a redeploy's sites that have no other copy, and tells the operator what became of
@@ -80,7 +81,8 @@ final class HeldRequests {
             if (!anyway) {
                 throw refused;
             }
-            terminal.say(refused.getMessage() + "; continuing because of --anyway");
+            lost = true;
+            terminal.say(refused.getMessage() + "; requests may fail; continuing because of --anyway");
         }
     }
 
@@ -98,38 +100,55 @@ final class HeldRequests {
         return healthy.contains(container.id());
     }
 
-    /** Lets the waiting requests go on, no faster than their site's rate limit passes them. */
+    /** Lets the waiting requests go on, no faster than their site's rate limit passes them, and waits for their answers. */
     void releaseInTurn() throws Exception {
         try {
             while (holding && ProgressSpinner.during(terminal, "releasing the requests", lease::pace) > 0) {
                 lease.renewNow();
             }
-        } catch (SidecarClient.RefusedException ended) {
+        } catch (IOException ended) {
             lost = true;
         }
-        release();
+        release(times.limit());
     }
 
-    /** Lets all waiting requests go on. */
-    void release() {
+    /** Lets all waiting requests go on, and waits that long for their answers. */
+    void release(Duration patience) throws Exception {
         if (!holding) {
             return;
         }
         holding = false;
         try {
-            RedeploysResource.HoldResult result = lease.release();
+            RedeploysResource.HoldResult result =
+                    ProgressSpinner.during(terminal, "waiting for their answers", () -> answered(patience));
             atRelease = result.tallies();
             terminal.say(waited(result));
-            if (result.turnedAway() > 0) {
-                lost = true;
-                terminal.say(terminal.bad(count(result.turnedAway())
-                        + " got the maintenance page, since no container answered within "
-                        + DurationText.of(times.limit())
-                        + " (--hold), or more than " + SiteHold.MAX_WAITING + " waited"));
-            }
+            long unserved = result.failed() + result.open() - result.turnedAway();
+            lose(
+                    result.turnedAway(),
+                    "got the maintenance page, since no container answered within " + DurationText.of(times.limit())
+                            + " (--hold), or more than " + SiteHold.MAX_WAITING + " waited");
+            lose(unserved, "got an error or no answer, or lost the client while waiting");
         } catch (IOException ended) {
             lost = true;
             terminal.say(terminal.bad(ended.getMessage() + "; requests may have failed"));
+        }
+    }
+
+    private RedeploysResource.HoldResult answered(Duration patience) throws IOException, InterruptedException {
+        Deadline deadline = Deadline.after(patience);
+        RedeploysResource.HoldResult result = lease.release();
+        while (result.open() > 0 && !deadline.hasPassed()) {
+            Thread.sleep(ReadinessWait.POLL);
+            result = lease.release();
+        }
+        return result;
+    }
+
+    private void lose(long requests, String how) {
+        if (requests > 0) {
+            lost = true;
+            terminal.say(terminal.bad(count(requests) + " " + how));
         }
     }
 

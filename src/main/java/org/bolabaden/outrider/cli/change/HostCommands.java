@@ -1,7 +1,6 @@
 package org.bolabaden.outrider.cli.change;
 
 import java.io.IOException;
-import java.util.Map;
 import org.bolabaden.outrider.fleet.docker.ContainerRun;
 
 /** What a redeploy has done where Docker's command is. The output goes to the terminal alone, since it may have secrets. */
@@ -15,7 +14,4 @@ interface HostCommands {
 
     /** Runs the container's own health check once, as Docker would. */
     boolean passesHealthCheck(ContainerRun container) throws InterruptedException;
-
-    /** Has Compose make each of these containers of one project anew from that image, and returns its exit code. */
-    int restore(Map<ContainerRun, String> imageIds) throws IOException, InterruptedException;
 }

@@ -29,7 +29,7 @@ import org.bolabaden.outrider.support.time.Deadline;
  */
 final class ReadinessWait {
 
-    private static final Duration POLL = Duration.ofMillis(250);
+    static final Duration POLL = Duration.ofMillis(250);
     /** Two checks must pass, because the first may have reached the old container while it was stopping. */
     private static final int REQUIRED_PASSES = 2;
     /** Within this time the sidecar and Traefik have heard of Docker's last event. */

@@ -191,7 +191,11 @@ record RedeployAffectedBackends(
                 .toList();
     }
 
-    static String portOf(ServiceJson.Backend backend) {
+    boolean hasPort(String port) {
+        return backends().stream().map(RedeployAffectedBackends::portOf).anyMatch(port::equals);
+    }
+
+    private static String portOf(ServiceJson.Backend backend) {
         return backend.backend().substring(backend.backend().lastIndexOf(':') + 1);
     }
 

@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Updates a Compose project on this node with zero downtime: drains its containers, or holds their requests if there is no"
                     + " other copy, runs the command, and restores the traffic when the new containers are healthy.",
-            "Exit code: that of the command if it fails; 1 if the release has failed, or a client's request has."
+            "Exit code: that of the command if it fails; 1 if the release has failed, or a client's request has or may have."
         })
 public final class RedeployCommand extends BaseCommand {
 
@@ -54,12 +54,12 @@ public final class RedeployCommand extends BaseCommand {
     @Option(
             names = "--rollback",
             description =
-                    "Start the previous images again if a container crashes or its page fails, while the requests still wait")
+                    "Start the previous containers again if a container crashes or its page fails, while the requests still wait")
     private boolean rollback;
 
     @Option(
             names = "--anyway",
-            description = "Accept downtime if no other node serves the site and its requests cannot be held")
+            description = "Accept downtime for the clients that can neither wait nor go to another node")
     private boolean anyway;
 
     @Option(
@@ -92,24 +92,14 @@ public final class RedeployCommand extends BaseCommand {
         SidecarClient sidecar = new SidecarClient(settings);
         RedeployScope scope = RedeployScope.find(sidecar, settings, name, project(command));
         RedeployAffectedBackends target = scope.containers().target();
-        if (rollback && !scope.isOfCompose()) {
-            throw new IOException(
-                    "--rollback needs the containers of one Compose project, and Docker's socket; leave it out");
-        }
+
         try (RedeployLease lease = ProgressSpinner.during(
                 terminal,
                 "asking the other nodes",
                 () -> RedeployLease.take(sidecar, target.names(), scope.toHold()))) {
-            RedeployExposure exposure = scope.exposure(lease.authServers());
-            lease.notHeld()
-                    .forEach((site, why) -> terminal.say(
-                            "the requests for " + target.titles(List.of(site)) + " cannot be held: " + why));
-            scope.unmoved()
-                    .forEach(service -> terminal.say(
-                            service + " is not drained, since that would move its writes; to drain it, name it"));
-            exposure.warnings().forEach(terminal::say);
-            List<String> down = scope.needingConsent(lease.notHeld().keySet());
-            if (!down.isEmpty() && !anyway && !agreed(terminal, target.titles(down))) {
+            List<RedeployExposure.Unheld> unheld = scope.unheld(lease);
+            unheld.forEach(clients -> terminal.say(clients.sentence()));
+            if (!unheld.isEmpty() && !anyway && !agreed(terminal)) {
                 terminal.say("nothing was changed; to skip the confirmation, add --anyway");
                 return BAD_USAGE;
             }
@@ -118,10 +108,11 @@ public final class RedeployCommand extends BaseCommand {
             HostCommands host = System.getenv().containsKey(WRAPPER_DIRECTORY)
                     ? new WrapperHostCommands(terminal)
                     : new DirectHostCommands(terminal, command);
-            Redeployment.Options options = new Redeployment.Options(
-                    ShellWords.line(command), anyway || !down.isEmpty(), rollback, throughTraefik, deadline, times);
-            return new Redeployment(terminal, sidecar, host, lease, scope.containers(), scope.closed(), options)
-                    .run(scope.toDrain(), exposure.dependents());
+            Redeployment.Options options =
+                    new Redeployment.Options(ShellWords.line(command), anyway, throughTraefik, deadline, times);
+            Optional<WayBack> wayBack =
+                    rollback ? Optional.of(WayBack.of(scope.containers(), options.typed())) : Optional.empty();
+            return new Redeployment(terminal, sidecar, host, lease, scope, wayBack, options).run();
         }
     }
 
@@ -168,8 +159,8 @@ public final class RedeployCommand extends BaseCommand {
         }
     }
 
-    private static boolean agreed(Terminal terminal, String services) throws IOException {
-        terminal.say("no other node serves " + services + " now: clients get errors until the new container answers");
+    private static boolean agreed(Terminal terminal) throws IOException {
+        terminal.say("these clients get errors if their container is replaced, and the exit code is then 1");
         if (!Terminal.isTerminal(0)) {
             return false;
         }

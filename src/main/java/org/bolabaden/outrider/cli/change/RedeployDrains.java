@@ -35,14 +35,13 @@ final class RedeployDrains {
      */
     private static final Duration TRAEFIK_FOLLOWS = Duration.ofSeconds(5);
 
-    private static final Duration POLL = Duration.ofMillis(250);
-
     private final Terminal terminal;
     private final SidecarClient sidecar;
     private final RedeployAffectedBackends target;
     private final ClosedSites closed;
     private final List<String> drained = new ArrayList<>();
     private final List<String> keptOut = new ArrayList<>();
+    private final List<String> inUse = new ArrayList<>();
 
     RedeployDrains(Terminal terminal, SidecarClient sidecar, RedeployAffectedBackends target, ClosedSites closed) {
         this.terminal = terminal;
@@ -51,8 +50,8 @@ final class RedeployDrains {
         this.closed = closed;
     }
 
-    /** Drains the copies of those services, and waits for their sessions to end. */
-    void drain(Set<String> services, Redeployment.Options options) throws Exception {
+    /** Drains the copies of those services, waits for their sessions to end, and returns the services that still have some. */
+    List<String> drain(Set<String> services, Redeployment.Options options) throws Exception {
         Map<String, Drain> before = drains();
         closed.byOperator()
                 .forEach(site ->
@@ -71,8 +70,13 @@ final class RedeployDrains {
         if (!drained.isEmpty()) {
             terminal.say(target.titles(services()) + " is drained on this node; clients go to "
                     + String.join(", ", target.others()));
-            ProgressSpinner.during(terminal, "waiting for open sessions to end", () -> awaitEmpty(options));
+            inUse.addAll(
+                    ProgressSpinner.during(terminal, "waiting for open sessions to end", () -> awaitEmpty(options)));
         }
+        return inUse.stream()
+                .map(DrainsLeftByFailedRedeploys::service)
+                .distinct()
+                .toList();
     }
 
     private void drain(String backend, boolean anyway) throws IOException {
@@ -86,6 +90,7 @@ final class RedeployDrains {
             if (!anyway || !refused.isConflict()) {
                 throw refused;
             }
+            inUse.add(backend);
             terminal.say(refused.getMessage() + "; continuing because of --anyway");
         }
     }
@@ -108,12 +113,12 @@ final class RedeployDrains {
         return all;
     }
 
-    private boolean awaitEmpty(Redeployment.Options options) throws IOException, InterruptedException {
+    private List<String> awaitEmpty(Redeployment.Options options) throws IOException, InterruptedException {
         Duration timeout = options.deadline().timeout();
         Deadline deadline = Deadline.after(timeout);
         List<Drain> busy = busy();
         while (!busy.isEmpty() && !deadline.hasPassed()) {
-            Thread.sleep(POLL);
+            Thread.sleep(ReadinessWait.POLL);
             busy = busy();
         }
         busy.forEach(drain -> terminal.say(
@@ -123,7 +128,7 @@ final class RedeployDrains {
                         .anyMatch(service -> service.section().equals("http"))) {
             Thread.sleep(TRAEFIK_FOLLOWS);
         }
-        return busy.isEmpty();
+        return busy.stream().map(Drain::target).toList();
     }
 
     private List<Drain> busy() throws IOException {

@@ -24,14 +24,35 @@ record RedeployExposure(
         List<DiscoveredRoutesJson.Home> localOnly,
         Map<String, Set<String>> authServers) {
 
-    /** Returns one sentence for each router and port that no service of the target covers, and one for the dependent sites. */
-    List<String> warnings() {
-        Stream<String> dependents = dependents().isEmpty()
-                ? Stream.empty()
-                : Stream.of("it is the auth server of " + String.join(", ", dependents())
-                        + ", whose clients get errors while it is replaced");
-        return Stream.concat(containers.stream().flatMap(this::uncovered).distinct(), dependents)
-                .toList();
+    /**
+     * Clients that fail if their container is replaced, and that no counter of this node shows.
+     *
+     * @param containers the names of their containers; empty if these are unknown
+     */
+    record Unheld(String sentence, Set<String> containers) {}
+
+    /** Returns each router and port that no service of the target covers, and the sites that depend on a container. */
+    Stream<Unheld> besideTheServices() {
+        return containers.stream()
+                .flatMap(container -> Stream.concat(uncovered(container), dependents(container))
+                        .map(what -> new Unheld(
+                                what + " cannot be held; they fail while " + container.place() + " is replaced",
+                                Set.of(container.place()))))
+                .distinct();
+    }
+
+    /** Returns the clients of one of the target's services. */
+    Unheld ofService(String name, String why) {
+        RedeployAffectedBackends service = target.only(one -> one.name().equals(name));
+        Set<String> named = RedeployAffectedBackends.containersOf(service.services().stream());
+        return new Unheld(
+                "the requests for " + target.titles(List.of(name)) + " cannot be held: " + why,
+                containers.stream()
+                        .filter(container -> named.isEmpty()
+                                ? publishedPorts(container).anyMatch(service::hasPort)
+                                : named.contains(container.place()))
+                        .map(Container::place)
+                        .collect(Collectors.toSet()));
     }
 
     private Stream<String> uncovered(Container container) {
@@ -44,39 +65,27 @@ record RedeployExposure(
                 .filter(router -> router.protocol() == Protocol.TCP)
                 .map(router -> "the connections of the TCP router " + router.name());
         Stream<String> ports = publishedPorts(container)
-                .filter(port -> target.backends().stream()
-                        .map(RedeployAffectedBackends::portOf)
-                        .noneMatch(port::equals))
+                .filter(port -> !target.hasPort(port))
                 .map(port -> "the connections to the published port " + port);
-        return Stream.of(local, tcp, ports)
-                .flatMap(Function.identity())
-                .map(what -> what + " cannot be held; they fail while " + container.place() + " is replaced");
+        return Stream.of(local, tcp, ports).flatMap(Function.identity());
+    }
+
+    /** A site that asks its auth server by a site's name has its question held like any request. */
+    private Stream<String> dependents(Container container) {
+        List<String> own = target.names().stream().map(SiteTitle::hostOf).toList();
+        return authServers.entrySet().stream()
+                .filter(site -> !own.contains(site.getKey()))
+                .filter(site -> site.getValue().stream()
+                        .anyMatch(server -> server.startsWith(container.name() + ":")
+                                || server.startsWith(container.place() + ":")
+                                || publishedPorts(container).anyMatch(port -> server.endsWith(":" + port))))
+                .map(site -> "the logins of " + site.getKey())
+                .sorted();
     }
 
     private static Stream<String> publishedPorts(Container container) {
         return container.ports().stream()
                 .filter(port -> port.published() > 0)
                 .map(port -> String.valueOf(port.published()));
-    }
-
-    /** Returns the other sites that ask one of the containers whether a client may enter. */
-    List<String> dependents() {
-        Set<String> own = target.names().stream().map(SiteTitle::hostOf).collect(Collectors.toSet());
-        Set<String> hosts = Stream.concat(
-                        own.stream(), containers.stream().flatMap(one -> Stream.of(one.name(), one.place())))
-                .collect(Collectors.toSet());
-        Set<String> ports = Stream.concat(
-                        containers.stream().flatMap(RedeployExposure::publishedPorts),
-                        target.services().stream().flatMap(service -> service.port().map(String::valueOf).stream()))
-                .collect(Collectors.toSet());
-        return authServers.entrySet().stream()
-                .filter(site -> !own.contains(site.getKey()))
-                .filter(site -> site.getValue().stream().anyMatch(server -> {
-                    int colon = server.lastIndexOf(':');
-                    return hosts.contains(server.substring(0, colon)) || ports.contains(server.substring(colon + 1));
-                }))
-                .map(Map.Entry::getKey)
-                .sorted()
-                .toList();
     }
 }

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -33,7 +34,7 @@ final class RedeployFailedRequestsCheck {
     private final SidecarClient sidecar;
     private final RedeployLease lease;
     private final RedeployAffectedBackends target;
-    private final List<String> dependents;
+
     private final Map<String, Traffic> before;
     private final Map<String, LocalCopies.Tally> start;
     private Map<String, LocalCopies.Tally> ready = Map.of();
@@ -41,19 +42,14 @@ final class RedeployFailedRequestsCheck {
     /**
      * Reads the counters at the beginning.
      *
-     * @param dependents further sites that need the containers
      */
     RedeployFailedRequestsCheck(
-            Terminal terminal,
-            SidecarClient sidecar,
-            RedeployLease lease,
-            RedeployAffectedBackends target,
-            List<String> dependents) {
+            Terminal terminal, SidecarClient sidecar, RedeployLease lease, RedeployAffectedBackends target) {
         this.terminal = terminal;
         this.sidecar = sidecar;
         this.lease = lease;
         this.target = target;
-        this.dependents = dependents;
+
         this.start = lease.tallies();
         this.before = totals();
     }
@@ -64,7 +60,7 @@ final class RedeployFailedRequestsCheck {
     }
 
     /**
-     * Watches the first clients too, and returns true if any has failed.
+     * Watches the first clients too, and returns true if any has failed, or may have.
      *
      * @param drained the services whose clients went to another node
      * @param closed those that had the maintenance page, whose clients failed anyway
@@ -76,16 +72,9 @@ final class RedeployFailedRequestsCheck {
         Map<String, LocalCopies.Tally> served = new HashMap<>(ready);
         served.keySet().retainAll(drained);
         served.putAll(held.atRelease());
-        List<String> others = Stream.concat(target.names().stream(), dependents.stream())
-                .filter(name -> !served.containsKey(name) && !closed.test(name) && before.containsKey(name))
+        List<String> others = drained.stream()
+                .filter(name -> !served.containsKey(name) && !closed.test(name))
                 .toList();
-        if (served.isEmpty() && others.isEmpty()) {
-            if (target.names().stream().noneMatch(closed)) {
-                terminal.say("no proxy of this node counts the requests for " + target.titles(target.names())
-                        + ", so Outrider cannot tell whether any failed");
-            }
-            return false;
-        }
         boolean slow = throughTraefik
                 && !target.only(service -> service.section().equals("tcp"))
                         .names()
@@ -99,19 +88,31 @@ final class RedeployFailedRequestsCheck {
                 .filter(clients::covers)
                 .forEach(name -> during.put(name, clients.of(name, drained.contains(name))));
         Map<String, Traffic> after = others.isEmpty() ? Map.of() : totals();
-        others.forEach(name -> during.put(
-                name, since(before.getOrDefault(name, Traffic.NONE), after.getOrDefault(name, Traffic.NONE))));
+        others.forEach(name -> Optional.ofNullable(after.get(name))
+                .map(last -> since(before.getOrDefault(name, Traffic.NONE), last))
+                // The counters begin anew when Outrider restarts.
+                .filter(traffic -> traffic.errors() >= 0 && traffic.requests() >= 0 && lease.renewNow())
+                .ifPresent(traffic -> during.put(name, traffic)));
+        List<String> unseen = drained.stream()
+                .filter(name -> !during.containsKey(name) && !closed.test(name))
+                .toList();
+        if (!unseen.isEmpty()) {
+            terminal.say(
+                    terminal.bad(
+                            "requests for " + target.titles(unseen)
+                                    + " may have failed: Outrider has restarted, or neither haproxy.socket nor traefik.metrics counts them"));
+        }
         during.entrySet().removeIf(site -> !isWorse(site.getValue(), usual(site.getKey())));
         during.forEach((name, traffic) ->
                 terminal.say(terminal.bad(traffic.errors() + " of " + traffic.requests() + " requests for "
-                        + (dependents.contains(name) ? name : target.titles(List.of(name)))
+                        + target.titles(List.of(name))
                         + " failed on this node meanwhile; read the new container's log, and 'outrider events'")));
         long cut = cut(clients, held, ended);
         if (cut > 0) {
             terminal.say(terminal.bad(HeldRequests.count(cut)
                     + " still ran when the old container was stopped; a longer --hold gives them more time"));
         }
-        return cut > 0 || !during.isEmpty();
+        return cut > 0 || !during.isEmpty() || !unseen.isEmpty();
     }
 
     private long cut(FailedClients clients, HeldRequests held, Set<String> ended) {
@@ -150,7 +151,7 @@ final class RedeployFailedRequestsCheck {
         try {
             List<String> series =
                     sidecar.lines("/metrics", line -> line.startsWith(REQUESTS) || line.startsWith(ERRORS));
-            Stream.concat(target.names().stream(), dependents.stream()).forEach(name -> {
+            target.names().forEach(name -> {
                 List<String> own = series.stream()
                         .filter(line -> line.contains("service=\"" + name + "\""))
                         .toList();

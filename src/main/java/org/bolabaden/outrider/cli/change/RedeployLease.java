@@ -59,8 +59,9 @@ final class RedeployLease implements AutoCloseable {
         }
     }
 
-    void renewNow() {
-        tryCall(() -> sidecar.post(path("/renewals")));
+    /** Renews the lease. Returns false if the sidecar has forgotten the redeploy, as it does when it restarts. */
+    boolean renewNow() {
+        return tryCall(() -> sidecar.post(path("/renewals")));
     }
 
     private String path(String step) {
@@ -128,12 +129,13 @@ final class RedeployLease implements AutoCloseable {
         void make() throws IOException;
     }
 
-    private static void tryCall(Call call) {
+    private static boolean tryCall(Call call) {
         try {
             call.make();
+            return true;
         } catch (IOException endsByItself) {
             // A lease that the sidecar does not hear of runs out, and the redeploy's next step reports the fault.
-            return;
+            return false;
         }
     }
 }

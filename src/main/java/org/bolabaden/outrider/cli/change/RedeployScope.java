@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.cli.change.RedeployExposure.Unheld;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.docker.Container;
@@ -125,7 +127,7 @@ record RedeployScope(
     }
 
     /** Returns the databases of a project that have a standby. Most updates leave them alone, so their writes are not moved. */
-    List<String> unmoved() {
+    private List<String> unmoved() {
         RedeployAffectedBackends target = containers.target();
         return target.only(service -> containers.project().isPresent()
                         && !named.contains(service.name())
@@ -143,21 +145,23 @@ record RedeployScope(
         return services;
     }
 
-    /** Returns those of the unprotected services for which the user must accept downtime. The others are only named. */
-    List<String> needingConsent(Set<String> notHeld) {
-        return named.stream().filter(notHeld::contains).toList();
+    /** Returns the clients for whose failure the user must give his consent. A standby has none. */
+    List<Unheld> unheld(RedeployLease lease) {
+        RedeployExposure exposure = exposure(lease.authServers());
+        Stream<Unheld> databases =
+                containers.target().only(service -> unmoved().contains(service.name())).backends().stream()
+                        .filter(ServiceJson.Backend::serving)
+                        .map(backend -> exposure.ofService(
+                                backend.service(),
+                                "it is not drained, since that would move its writes; to drain it, name it"));
+        Stream<Unheld> alone =
+                lease.notHeld().entrySet().stream().map(one -> exposure.ofService(one.getKey(), one.getValue()));
+        return Stream.of(alone, databases, exposure.besideTheServices())
+                .flatMap(Function.identity())
+                .toList();
     }
 
     RedeployExposure exposure(Map<String, Set<String>> authServers) {
         return new RedeployExposure(containers.target(), running, localOnly, authServers);
-    }
-
-    /** Returns true if one Compose project has all the containers. Those of a failed release may not run. */
-    boolean isOfCompose() {
-        List<String> projects = containers.now(List.of()).stream()
-                .map(run -> run.container().project())
-                .distinct()
-                .toList();
-        return projects.size() == 1 && !projects.contains("");
     }
 }

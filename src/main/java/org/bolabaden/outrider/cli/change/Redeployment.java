@@ -1,12 +1,14 @@
 package org.bolabaden.outrider.cli.change;
 
 import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.bolabaden.outrider.cli.change.RedeployExposure.Unheld;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.BaseCommand;
 import org.bolabaden.outrider.cli.terminal.ProgressSpinner;
@@ -34,11 +36,15 @@ final class Redeployment {
     private final RedeployAffectedBackends target;
     private final ClosedSites closed;
     private final Options options;
+    private final RedeployScope scope;
+    private final Optional<WayBack> wayBack;
+    private final List<Unheld> unheld = new ArrayList<>();
     private final HeldRequests requests;
     private final RedeployDrains drains;
     private final String name;
     private boolean begun;
     private boolean judged;
+    private boolean rolledBack;
 
     /**
      * The options of a redeployment.
@@ -51,7 +57,7 @@ final class Redeployment {
     record Options(
             String typed,
             boolean anyway,
-            boolean rollback,
+
             boolean throughTraefik,
             ReadinessDeadline deadline,
             HeldRequests.Times hold) {}
@@ -62,33 +68,36 @@ final class Redeployment {
             SidecarClient sidecar,
             HostCommands host,
             RedeployLease lease,
-            ReplacedContainers containers,
-            ClosedSites closed,
+            RedeployScope scope,
+            Optional<WayBack> wayBack,
             Options options) {
         this.terminal = terminal;
         this.sidecar = sidecar;
         this.host = host;
         this.lease = lease;
-        this.containers = containers;
+        this.scope = scope;
+        this.wayBack = wayBack;
+        this.containers = scope.containers();
         this.target = containers.target();
-        this.closed = closed;
+        this.closed = scope.closed();
         this.options = options;
         this.requests = new HeldRequests(terminal, lease, host, options.hold());
         this.drains = new RedeployDrains(terminal, sidecar, target, closed);
         this.name = target.titles(target.names());
     }
 
-    /**
-     * Runs the redeployment and returns the exit code.
-     *
-     * @param toDrain the services whose clients go to another node meanwhile
-     * @param dependents further sites that need the containers
-     */
-    int run(Set<String> toDrain, List<String> dependents) throws Exception {
+    /** Runs the redeployment and returns the exit code. */
+    int run() throws Exception {
         try (CleanupShutdownHook shutdownHook = new CleanupShutdownHook()) {
             try {
-                drains.drain(toDrain, options);
-                return replace(dependents);
+                if (wayBack.isPresent()) {
+                    wayBack.get().secure();
+                }
+                unheld.addAll(scope.unheld(lease));
+                RedeployExposure exposure = scope.exposure(lease.authServers());
+                drains.drain(scope.toDrain(), options)
+                        .forEach(service -> unheld.add(exposure.ofService(service, "some sessions have not ended")));
+                return replace();
             } catch (Exception failed) {
                 // Clear the interrupt, which would close the connections that are still needed to talk to the sidecar.
                 boolean interrupted = Thread.interrupted() || failed instanceof InterruptedException;
@@ -100,12 +109,13 @@ final class Redeployment {
             } finally {
                 // After Ctrl-C the program ends with this block.
                 lease.close();
+                wayBack.ifPresent(images -> images.tidy(judged && !rolledBack));
             }
         }
     }
 
-    private void leave() throws IOException {
-        requests.release();
+    private void leave() throws Exception {
+        requests.release(Duration.ZERO);
         if (judged) {
             terminal.say("interrupted; the new container serves, and it is not known whether a request has failed");
         } else if (begun) {
@@ -120,9 +130,8 @@ final class Redeployment {
         }
     }
 
-    private int replace(List<String> dependents) throws Exception {
-        RedeployFailedRequestsCheck requestsCheck =
-                new RedeployFailedRequestsCheck(terminal, sidecar, lease, target, dependents);
+    private int replace() throws Exception {
+        RedeployFailedRequestsCheck requestsCheck = new RedeployFailedRequestsCheck(terminal, sidecar, lease, target);
         ReadinessWait readiness = new ReadinessWait(sidecar, containers, requests);
         List<ContainerRun> before = containers.now(List.of());
         requests.hold(target, options.anyway());
@@ -136,7 +145,7 @@ final class Redeployment {
         Optional<ReadinessWait.Failure> failure = await(
                 readiness,
                 before,
-                options.rollback() && requests.areHeld()
+                wayBack.isPresent() && requests.areHeld()
                         ? options.deadline().within(firstHalf.remaining())
                         : options.deadline());
         boolean good = failure.isEmpty() && letIn(requestsCheck, before);
@@ -161,7 +170,7 @@ final class Redeployment {
     private Optional<ReadinessWait.Failure> await(
             ReadinessWait readiness, List<ContainerRun> before, ReadinessDeadline deadline) throws Exception {
         return ProgressSpinner.during(
-                terminal, "waiting for " + name, () -> readiness.failure(before, deadline, options.rollback()));
+                terminal, "waiting for " + name, () -> readiness.failure(before, deadline, wayBack.isPresent()));
     }
 
     /** Gives the containers their clients, and returns true if none has failed. */
@@ -176,8 +185,15 @@ final class Redeployment {
         judged = true;
         requests.releaseInTurn();
         Set<String> ended = new ContainerChanges(before, containers.now(before)).ended();
+        List<Unheld> hit = unheld.stream()
+                .filter(clients -> before.isEmpty()
+                        || clients.containers().isEmpty()
+                        || !Collections.disjoint(clients.containers(), ended))
+                .toList();
+        hit.forEach(clients -> terminal.say(terminal.bad("clients may have failed, since " + clients.sentence())));
         return !requestsCheck.haveFailed(requests, drains.services(), closed::includes, ended, options.throughTraefik())
-                && !requests.hasLostAny();
+                && !requests.hasLostAny()
+                && hit.isEmpty();
     }
 
     private void recover(
@@ -192,17 +208,15 @@ final class Redeployment {
         Optional<ReadinessWait.Failure> failure = Optional.of(first);
 
         report(first);
-        if (options.rollback()) {
+        if (wayBack.isPresent()) {
             Set<String> suspects = new HashSet<>(RedeployAffectedBackends.containersOf(target.services().stream()));
             first.containers().forEach(container -> suspects.add(container.name()));
-            Map<ContainerRun, ContainerRun> restored = wasGood ? changes.toRestore(suspects) : Map.of();
-            if (rollBack(restored)) {
+            if (rollBack(wasGood ? changes.toRestore(suspects) : List.of(), changes, first)) {
                 failure = await(readiness, before, ReadinessDeadline.USUAL);
                 if (failure.isEmpty()) {
                     var _ = letIn(requestsCheck, before);
-                    restored.forEach((bad, good) -> terminal.say(
-                            "the Compose file still names " + bad.container().image()
-                                    + ", so the next 'up' starts it again; correct the file, or the image"));
+                    terminal.say(
+                            "the next 'up' starts the failed release again; correct the Compose file, or the image");
                     return;
                 }
                 report(failure.get());
@@ -221,7 +235,7 @@ final class Redeployment {
         drains.reopen();
         requests.releaseInTurn();
         terminal.say("to roll back, undo your change"
-                + (wasGood ? changes.earlierImages(first.containers()) : "")
+                + (wasGood ? changes.earlierImages() : "")
                 + (drains.keepsAnyOut() ? ", and repeat this command" : ", and run: " + options.typed()));
     }
 
@@ -237,22 +251,22 @@ final class Redeployment {
         }
     }
 
-    /** Starts the earlier image of each container again while requests wait, and returns true if Compose has done so. */
-    private boolean rollBack(Map<ContainerRun, ContainerRun> predecessors) throws Exception {
-        if (predecessors.isEmpty()) {
-            terminal.say("no container has a good earlier image to roll back to");
+    /** Starts these earlier containers again while requests wait, and returns true if Docker has done so. */
+    private boolean rollBack(List<ContainerRun> earlier, ContainerChanges changes, ReadinessWait.Failure failure)
+            throws Exception {
+        if (earlier.isEmpty()) {
+            terminal.say("no container has a good predecessor to roll back to");
             return false;
         }
+        rolledBack = true;
         requests.hold(target, true);
-        Map<ContainerRun, String> images = new LinkedHashMap<>();
-        predecessors.forEach((bad, good) -> {
-            terminal.say("rolling " + bad.container().name() + " back to " + ContainerChanges.imageOf(good));
-            images.put(bad, good.imageId());
-        });
-        int exit = host.restore(images);
-        if (exit != 0) {
-            terminal.say(terminal.bad("the rollback failed with exit code " + exit));
+        earlier.forEach(old -> terminal.say("rolling " + old.container().name() + " back to " + changes.imageOf(old)));
+        try {
+            wayBack.orElseThrow().restore(earlier, changes.inTheWayOf(earlier, failure.containers()));
+            return true;
+        } catch (IOException refused) {
+            terminal.say(terminal.bad("the rollback has failed: " + refused.getMessage()));
+            return false;
         }
-        return exit == 0;
     }
 }

@@ -32,14 +32,18 @@ record ReplacedContainers(
      * would use.
      */
     static Optional<DockerApi> docker(NodeSettings settings, Map<String, String> environment) {
+        return settings.discovery()
+                .flatMap(DiscoverySettings::docker)
+                .or(() -> commandsSocket(environment))
+                .map(DockerApi::new);
+    }
+
+    /** Returns the socket that the {@code docker} command uses; empty if it talks to another host. */
+    static Optional<Path> commandsSocket(Map<String, String> environment) {
         String host = Optional.ofNullable(environment.get("DOCKER_HOST"))
                 .filter(value -> !value.isEmpty())
                 .orElse(UNIX + "/var/run/docker.sock");
-        return settings.discovery()
-                .flatMap(DiscoverySettings::docker)
-                .or(() ->
-                        host.startsWith(UNIX) ? Optional.of(Path.of(host.substring(UNIX.length()))) : Optional.empty())
-                .map(DockerApi::new);
+        return host.startsWith(UNIX) ? Optional.of(Path.of(host.substring(UNIX.length()))) : Optional.empty();
     }
 
     /**

@@ -1,11 +1,9 @@
 package org.bolabaden.outrider.cli.change;
 
 import java.nio.charset.StandardCharsets;
-import java.util.Map;
 import java.util.Scanner;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.stream.Collectors;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.fleet.docker.ContainerRun;
 
@@ -53,12 +51,5 @@ final class WrapperHostCommands implements HostCommands {
     @Override
     public boolean passesHealthCheck(ContainerRun container) throws InterruptedException {
         return ask("check " + container.id()) == 0;
-    }
-
-    @Override
-    public int restore(Map<ContainerRun, String> imageIds) throws InterruptedException {
-        return ask(imageIds.entrySet().stream()
-                .map(one -> one.getKey().id() + "=" + one.getValue())
-                .collect(Collectors.joining(" ", "restore ", "")));
     }
 }

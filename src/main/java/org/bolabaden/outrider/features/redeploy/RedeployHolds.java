@@ -343,20 +343,31 @@ public final class RedeployHolds {
         Thread.sleep(limit.pause().plus(POLL));
     }
 
-    /** Lets the waiting requests go on, and takes the holding routers away. */
+    /**
+     * Lets the waiting requests go on, takes the holding routers away, and returns the counts of now. It may be repeated.
+     *
+     * @throws RefusedException if it is unknown what has become of some requests
+     */
     public HoldTable.Counts release(String id) throws RefusedException, InterruptedException {
         Optional<SiteHold.Limit> limit = change(id, own -> own).limit();
-        if (limit.isEmpty()) {
+        SiteHold hold = change(id, own -> own.limitedTo(Optional.empty()));
+        if (hold.returnListener().isEmpty()) {
             return HoldTable.Counts.NONE;
         }
-        SiteHold hold = change(id, own -> own.limitedTo(Optional.empty()));
-        letGo(hold, limit.get());
+        if (limit.isPresent()) {
+            letGo(hold, limit.get());
+        }
         try {
-            HoldTable.Counts counts = count(conditions.table().orElseThrow(), id);
-            emit(
+            HoldTable table = conditions.table().orElseThrow();
+            HoldTable.Counts counts = count(table, id);
+            limit.ifPresent(_ -> emit(
                     Event.info("hold_ended"),
                     hold,
-                    counts.waited() + " requests waited, and " + counts.turnedAway() + " got the maintenance page");
+                    counts.waited() + " requests waited, and " + counts.turnedAway() + " got the maintenance page"));
+            if (counts.waited() > 0 && !table.isReleased(id)) {
+                table.release(id);
+                throw new RefusedException("HAProxy was reloaded before all requests had their answer");
+            }
             return counts;
         } catch (IOException silent) {
             throw new RefusedException("HAProxy does not say how many requests waited: " + silent.getMessage());
@@ -370,10 +381,7 @@ public final class RedeployHolds {
     public void end(String id) throws RefusedException, InterruptedException {
         try {
             release(id);
-            // A release that met a reload has reached the old worker alone.
-            if (change(id, own -> own).returnListener().isPresent()) {
-                send(table -> table.release(id));
-            }
+
         } finally {
             holds.change(
                     id,

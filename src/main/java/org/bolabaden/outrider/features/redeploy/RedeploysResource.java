@@ -80,10 +80,18 @@ public class RedeploysResource {
      * What has happened to the requests of a hold.
      *
      * @param turnedAway how many got the maintenance page
+     * @param failed how many have ended without being served, with those
+     * @param open how many more may still be without an answer
      * @param tallies what Traefik had counted for each held service before they went on
      */
     @RegisterForReflection
-    public record HoldResult(long waited, long longestMs, long turnedAway, Map<String, LocalCopies.Tally> tallies) {}
+    public record HoldResult(
+            long waited,
+            long longestMs,
+            long turnedAway,
+            long failed,
+            long open,
+            Map<String, LocalCopies.Tally> tallies) {}
 
     private interface Step<T> {
         T take() throws RedeployHolds.RefusedException, InterruptedException;
@@ -229,7 +237,12 @@ public class RedeploysResource {
         writeAccess.require(request);
         HoldTable.Counts counts = take(() -> holds.release(id));
         return new HoldResult(
-                counts.waited(), counts.maxWait().toMillis(), counts.turnedAway(), holds.talliesAtRelease(id));
+                counts.waited(),
+                counts.maxWait().toMillis(),
+                counts.turnedAway(),
+                counts.failed(),
+                counts.open(),
+                holds.talliesAtRelease(id));
     }
 
     @DELETE

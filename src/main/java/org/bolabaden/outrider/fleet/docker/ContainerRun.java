@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 /**
  * One container since its last start, as a redeploy follows it. Pure.
  *
+ * @param tag the image as it was named when the container was made
  * @param imageId stays the same when the image's tag moves
  * @param started the time of its last start, in Docker's words
  * @param restarts how often Docker has started it again after it ended
@@ -15,6 +16,7 @@ import java.util.stream.Stream;
  */
 public record ContainerRun(
         String id,
+        String tag,
         String imageId,
         Container container,
         ContainerState state,
@@ -33,6 +35,7 @@ public record ContainerRun(
         Stream<String> shell = test.contains("CMD-SHELL") ? Stream.of("/bin/sh", "-c") : Stream.empty();
         return new ContainerRun(
                 listed.path("Id").asText(),
+                details.at("/Config/Image").asText(container.image()),
                 listed.path("ImageID").asText(container.image()),
                 container,
                 ContainerState.of(listed, container, details.path("State"), false),

@@ -20,9 +20,15 @@ public record ContainerSummary(String name, Optional<String> image) {
      * into a shell.
      */
     public static Optional<ContainerSummary> of(String name, String image) {
-        String shown = IMAGE_ID.matcher(PrintableText.line(image, MAX_IMAGE)).replaceFirst("$1");
+
         return DOCKERS_NAME.matcher(name).matches()
-                ? Optional.of(new ContainerSummary(name, Optional.of(shown).filter(text -> !text.isEmpty())))
+                ? Optional.of(
+                        new ContainerSummary(name, Optional.of(shown(image)).filter(text -> !text.isEmpty())))
                 : Optional.empty();
+    }
+
+    /** Returns an image's tag or id as it is printed. */
+    public static String shown(String image) {
+        return IMAGE_ID.matcher(PrintableText.line(image, MAX_IMAGE)).replaceFirst("$1");
     }
 }

@@ -21,17 +21,18 @@ import org.bolabaden.outrider.support.observe.PrintableText;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
- * Asks Docker for its containers and events, over its socket and in the API version that Docker offers. No request
- * changes anything. Only {@link #inspect} gets a container's environment, and drops it.
+ * Asks Docker for its containers and events, over its socket and in the API version that Docker offers. Only a
+ * rollback changes anything or keeps a container's environment, by {@link #call}.
  */
 public record DockerApi(Path socket) {
     private static final int TIMEOUT_MILLIS = 5_000;
+    private static final int CHANGE_MILLIS = 600_000;
     private static final Duration LIST_TIMEOUT = Duration.ofSeconds(10);
     // The largest response has room for some 10,000 containers.
     private static final int MAX_RESPONSE = 32 << 20;
     private static final int MAX_EVENT = 1 << 20;
     private static final int PIECE = 16_384;
-    private static final int OK = 200;
+    private static final int ALREADY_SO = 304;
     private static final int MAX_FAULT = 300;
     private static final String EVENT_FILTER = "{\"type\":[\"container\"],"
             + "\"event\":[\"start\",\"kill\",\"die\",\"rename\",\"pause\",\"unpause\",\"destroy\",\"prune\",\"health_status\"]}";
@@ -176,11 +177,29 @@ public record DockerApi(Path socket) {
         }
     }
 
+    /**
+     * Makes any request, and waits as long as a container may take to stop.
+     *
+     * @param body a missing node for none
+     * @throws IOException with Docker's words if it refuses
+     */
+    public JsonNode call(String method, String path, JsonNode body) throws IOException {
+        byte[] bytes = body.isMissingNode() ? new byte[0] : JsonTrees.bytes(body);
+        try (HttpExchange exchange = send(method, version() + path, bytes, CHANGE_MILLIS)) {
+            return JsonTrees.parse(readAll(exchange));
+        }
+    }
+
     private HttpExchange get(String path, int timeoutMillis) throws IOException {
+        return send("GET", path, new byte[0], timeoutMillis);
+    }
+
+    private HttpExchange send(String method, String path, byte[] body, int timeoutMillis) throws IOException {
         HttpExchange exchange = new HttpExchange(connect(timeoutMillis));
         try {
-            int status = exchange.send("GET", path, Map.of("Host", "docker"), new byte[0]);
-            if (status != OK) {
+            int status =
+                    exchange.send(method, path, Map.of("Host", "docker", "Content-Type", "application/json"), body);
+            if (status / 100 != 2 && status != ALREADY_SO) {
                 throw new IOException(socket + " answered " + status + ": "
                         + PrintableText.line(
                                 new String(exchange.readNBytes(PIECE), StandardCharsets.UTF_8), MAX_FAULT));

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -152,6 +153,7 @@ class HoldInHaproxyTest {
                 .doesNotContainKey("to");
         assertThat(answer(send(KEY, LONG, "http:h2")).header("version")).isEqualTo("2");
         assertThat(table.counts(HOLD).maxWait()).isPositive();
+        assertThat(table.counts(HOLD).failed()).isZero();
         assertThat(answer(send("another-key", LONG)).firstLine()).contains(" 403 ");
     }
 
@@ -182,6 +184,38 @@ class HoldInHaproxyTest {
         client.shutdownOutput();
 
         assertThat(answer(client).firstLine()).contains(" 403 ");
+        await().until(() -> table.counts(HOLD).failed() == 1);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"V3_2", "V3_4"})
+    void releasedRequestsLeaveAFewAtATimeAndEachCountsUntilItHasItsAnswer(HaproxyVersion version) throws Exception {
+        start(version);
+        table.keep(HOLD, in(LONG));
+        ServerSocket busy = opened.add(new ServerSocket(0, 500, InetAddress.getLoopbackAddress()));
+        for (int request = 0; request < 200; request++) {
+            send(
+                    "%s/%s/%s/%d/300/http/127.0.0.1/%d"
+                            .formatted(KEY, HopBackendNames.HOLD, HOLD, in(LONG).getEpochSecond(), busy.getLocalPort()),
+                    CLIENT);
+        }
+        awaitWaiting(200);
+
+        Instant released = Instant.now();
+        table.release(HOLD);
+        List<Socket> arrived = new ArrayList<>();
+        while (arrived.size() < 200) {
+            arrived.add(opened.add(busy.accept()));
+        }
+
+        assertThat(released.until(Instant.now())).isGreaterThan(Duration.ofMillis(1_700));
+        assertThat(table.counts(HOLD)).returns(200L, HoldTable.Counts::open).returns(0L, HoldTable.Counts::failed);
+        for (Socket socket : arrived) {
+            HttpMessage.answer(arrived.indexOf(socket) < 3 ? 502 : 200, Map.of(), "")
+                    .writeTo(socket.getOutputStream());
+        }
+        await().until(() -> table.counts(HOLD).open() == 0);
+        assertThat(table.counts(HOLD).failed()).isEqualTo(3);
     }
 
     @Test

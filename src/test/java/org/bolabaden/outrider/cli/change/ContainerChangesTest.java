@@ -21,6 +21,7 @@ class ContainerChangesTest {
         Container container = ProjectContainers.container("shop", service, List.of());
         return new ContainerRun(
                 service + version,
+                (service.equals("db") ? "postgres" : "shop"),
                 (service.equals("db") ? "postgres:" : "shop:") + version,
                 container,
                 new ContainerState(kind, container.place(), service + " is " + kind),
@@ -58,17 +59,31 @@ class ContainerChangesTest {
         ContainerChanges changes = after(
                 run("web", "2", Kind.CRASHED, 0), run("worker", "2", Kind.RUNS, 0), run("db", "18", Kind.RUNS, 0));
 
-        assertThat(changes.toRestore(Set.of("shop-web-1")).values())
+        assertThat(changes.toRestore(Set.of("shop-web-1")))
                 .extracting(ContainerRun::id)
-                .containsExactly("web1", "worker1");
-        assertThat(changes.toRestore(Set.of("shop-web-1", "shop-db-1")).values())
+                .containsExactly("worker1", "web1");
+        assertThat(changes.toRestore(Set.of("shop-web-1", "shop-db-1")))
                 .extracting(ContainerRun::id)
                 .contains("db17");
     }
 
     @Test
-    void aContainerWhoseImageIsTheSameHasNothingToRollBack() {
-        assertThat(after(run("web", "1", Kind.CRASHED, 1)).toRestore(Set.of("shop-web-1")))
+    void aContainerThatWasNotReplacedHasNothingToRollBack() {
+        assertThat(after(run("web", "1", Kind.CRASHED, 1), before.get(1), before.get(2))
+                        .toRestore(Set.of("shop-web-1")))
                 .isEmpty();
+    }
+
+    @Test
+    void aContainerThatIsGoneWithoutASuccessorComesBack() {
+        assertThat(after(before.get(1)).toRestore(Set.of("shop-web-1"))).containsExactly(before.get(2), before.get(0));
+    }
+
+    @Test
+    void anImageIsNamedByItsTagAndByItsIdOnlyIfThatHasMoved() {
+        assertThat(after(before.get(1), before.get(2)).earlierImages()).isEqualTo(" (the image was shop)");
+        assertThat(after(run("web", "2", Kind.CRASHED, 0), before.get(1), before.get(2))
+                        .earlierImages())
+                .isEqualTo(" (the image was shop with the id shop:1)");
     }
 }

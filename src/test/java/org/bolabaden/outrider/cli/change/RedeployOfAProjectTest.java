@@ -82,11 +82,13 @@ class RedeployOfAProjectTest {
                         "git.example.org", Set.of("admin.example.org:443"),
                         "blog.example.org", Set.of("10.8.0.1:4181")));
 
-        assertThat(exposure.warnings())
+        assertThat(exposure.ofService("listed-db", "").containers()).containsExactly("shop-db-1");
+        assertThat(exposure.besideTheServices())
+                .map(RedeployExposure.Unheld::sentence)
                 .containsExactly(
                         "the requests of the local-only router metrics@docker cannot be held; they fail while shop-pages-1 is replaced",
                         "the connections to the published port 9091 cannot be held; they fail while shop-pages-1 is replaced",
-                        "the connections of the TCP router mqtt cannot be held; they fail while shop-api-1 is replaced",
-                        "it is the auth server of git.example.org, wiki.example.org, whose clients get errors while it is replaced");
+                        "the logins of wiki.example.org cannot be held; they fail while shop-pages-1 is replaced",
+                        "the connections of the TCP router mqtt cannot be held; they fail while shop-api-1 is replaced");
     }
 }

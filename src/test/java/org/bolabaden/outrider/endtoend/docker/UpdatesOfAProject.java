@@ -237,7 +237,7 @@ class UpdatesOfAProject {
             for (int update = 0; update < UPDATES; update++) {
                 writeGoodRelease();
                 CompletableFuture<Debian.Ended> command = CompletableFuture.supplyAsync(
-                        () -> type("outrider redeploy -- " + UP), Thread::startVirtualThread);
+                        () -> type("outrider redeploy --anyway -- " + UP), Thread::startVirtualThread);
                 chatDuring(command);
                 assertThat(command.join().said())
                         .contains(STORE + "/api", "cannot be held: only HTTP requests can wait");
@@ -262,8 +262,9 @@ class UpdatesOfAProject {
         writeBadRelease(bad);
 
         withoutAFailedRequest(() -> {
-            Debian.Ended ended = type("outrider redeploy --rollback -- " + UP);
-            assertThat(ended.said()).contains("rolling api back to ", "the Compose file still names store:" + release);
+            Debian.Ended ended =
+                    type("outrider redeploy --anyway --rollback -- sh -c '" + UP + "; docker image prune -f'");
+            assertThat(ended.said()).contains("rolling api back to store:" + lastGood, "correct the Compose file");
             assertThat(ended.exit()).isOne();
         });
 
@@ -277,7 +278,7 @@ class UpdatesOfAProject {
         int earlier = messages().size();
         writeBadRelease(bad);
 
-        Debian.Ended ended = type("outrider redeploy --timeout 10s -- " + UP);
+        Debian.Ended ended = type("outrider redeploy --anyway --timeout 10s -- " + UP);
 
         assertThat(ended.exit()).isOne();
         assertThat(ended.said()).contains(STORE + "/api does not answer", "the last log lines of store-api-1");
@@ -303,11 +304,42 @@ class UpdatesOfAProject {
     void ctrlCSaysWhatIsLeftAndWhatToTypeBeforeThePromptIsBack() {
         String slow = "sh -c 'touch /run/begun; sleep 60'";
 
-        Debian.Ended ended = type("set -m; env --default-signal=INT outrider redeploy -- " + slow
+        Debian.Ended ended = type("set -m; env --default-signal=INT outrider redeploy --anyway -- " + slow
                 + " & until [ -e /run/begun ]; do sleep 0.1; done; kill -INT -$!; wait $!");
 
         assertThat(ended.said()).contains("interrupted before the health of", "to finish the update, run: " + slow);
         assertThat(ended.exit()).isEqualTo(130);
         awaitWell();
+    }
+
+    @Test
+    @Order(5)
+    void theManualsRecipeUpdatesAllHostsAndStopsAtTheFirstFailure() throws IOException {
+        nodes.forEach(DockerHost::serveSsh);
+        Path laptop = Files.createDirectories(hosts.directory().resolve("laptop"));
+        String file = ManualSection.COPIES.file();
+        nodes.forEach(
+                node -> node.sh("mkdir -p /srv/wiki; cd /srv/wiki; cat >compose.yaml <<'END'\n" + file + "END\n" + UP));
+        nodes.forEach(node -> eventually(() ->
+                node.api("/api/v1/services/wiki.example.org").path("healthy").asInt() == 2));
+        String recipe = "exec 2>&1; cd " + laptop + "\n"
+                + ManualSection.ALL_HOSTS.steps().getFirst();
+        String release =
+                "docker inspect wiki-wiki-1 -f '{{.Config.Labels.release}} {{.State.Running}}'; docker ps -a; docker images";
+
+        try (Shoppers clients = new Shoppers(hosts, "wiki.example.org", nodes)) {
+            Files.writeString(laptop.resolve("compose.yaml"), file + "      release: good\n");
+            System.out.println(first.sh(recipe));
+            Files.writeString(
+                    laptop.resolve("compose.yaml"), file + "      release: bad\n    entrypoint: [/missing]\n");
+            Debian.Ended bad = first.run(recipe);
+
+            assertThat(bad.said()).containsOnlyOnce("rolling wiki back to traefik/whoami");
+            assertThat(bad.exit()).isNotZero();
+            assertThat(clients.stop()).filteredOn(Request::failed).isEmpty();
+        }
+        nodes.forEach(
+                node -> assertThat(node.sh(release)).startsWith("good true").doesNotContain("outrider-previous"));
+        assertThat(nodes.getLast().sh("cat /srv/wiki/compose.yaml")).doesNotContain("bad");
     }
 }

@@ -181,6 +181,22 @@ class HeldRequestsIT {
 
     @Test
     @Tag("long")
+    void whatCannotBeHeldNeedsConsentAndItsReplacementIsNoSuccess() throws IOException {
+        install(1, "traefik.tcp.routers.mail.rule=HostSNI(`mail.example.org`)");
+        start();
+
+        Pki.Programs.Ended asked = alder.outrider().run("redeploy", SHOP, "--", "echo", "replaced");
+        Pki.Programs.Ended untouched = alder.outrider().run("redeploy", "--anyway", SHOP, "--", "true");
+        Pki.Programs.Ended told = new Operator(fleet, alder).redeploys(this::runShop, "--anyway", SHOP);
+
+        assertThat(asked.text()).contains("the TCP router mail cannot be held", "nothing was changed");
+        assertThat(told.text()).contains("clients may have failed");
+        assertThat(Stream.of(asked, untouched, told).map(Pki.Programs.Ended::exit))
+                .containsExactly(2, 0, 1);
+    }
+
+    @Test
+    @Tag("long")
     void aNodeThatIsAloneHoldsRequestsAndKeepsABadReleaseClosed() throws IOException {
         install(1);
         start();

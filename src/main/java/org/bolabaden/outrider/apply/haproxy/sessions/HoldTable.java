@@ -27,16 +27,20 @@ public record HoldTable(RuntimeSocket socket) {
      *
      * @param waited how many have had to wait
      * @param turnedAway how many have got the maintenance page
+     * @param failed how many have ended without an answer, or with a server error
+     * @param open how many more may still be without an answer
      */
-    public record Counts(long waited, Duration maxWait, long turnedAway) {
-        public static final Counts NONE = new Counts(0, Duration.ZERO, 0);
+    public record Counts(long waited, Duration maxWait, long turnedAway, long failed, long open) {
+        public static final Counts NONE = new Counts(0, Duration.ZERO, 0, 0, 0);
 
-        /** Returns the higher of each count, so that a reload takes none back. */
+        /** Returns the later counts, of which a reload has taken none back. */
         public Counts orMore(Counts other) {
             return new Counts(
                     Math.max(waited, other.waited),
                     Collections.max(List.of(maxWait, other.maxWait)),
-                    Math.max(turnedAway, other.turnedAway));
+                    Math.max(turnedAway, other.turnedAway),
+                    Math.max(failed, other.failed),
+                    other.open);
         }
     }
 
@@ -71,7 +75,19 @@ public record HoldTable(RuntimeSocket socket) {
     public Counts counts(String hold) throws IOException {
         String entry = socket.request("show " + TABLE + " key " + hold);
         String maxWait = socket.request("show " + TABLE + " key " + hold + ":longest");
-        return new Counts(field(entry, "gpc0"), Duration.ofMillis(field(maxWait, "gpt0")), field(entry, "gpc1"));
+        long unserved = field(entry, "gpc2") - field(entry, "gpc4");
+        long open = Math.min(unserved, field(entry, "conn_cur"));
+        return new Counts(
+                field(entry, "gpc0"),
+                Duration.ofMillis(field(maxWait, "gpt0")),
+                field(entry, "gpc1"),
+                unserved - open,
+                open);
+    }
+
+    /** Returns false if the present worker has not heard of the release. */
+    public boolean isReleased(String hold) throws IOException {
+        return field(socket.request("show " + TABLE + " key " + hold), "gpt0") == LONG_AGO;
     }
 
     /** Returns how many released requests still wait for their turn under a rate limit. */
