@@ -1,11 +1,15 @@
 package org.bolabaden.outrider.cli.change;
 
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.terminal.ProgressSpinner;
@@ -15,6 +19,7 @@ import org.bolabaden.outrider.features.redeploy.RedeploysResource;
 import org.bolabaden.outrider.features.traefik.LocalCopies;
 import org.bolabaden.outrider.fleet.docker.ContainerRun;
 import org.bolabaden.outrider.health.drain.SiteHold;
+import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
@@ -27,6 +32,9 @@ final class HeldRequests {
     private final RedeployLease lease;
     private final HostCommands host;
     private final Times times;
+    private final Endpoint haproxy;
+    // This connection outlasts a reload of HAProxy, as the waiting requests do, and ends with them if HAProxy does.
+    private Optional<SocketChannel> witness = Optional.empty();
     private final Set<String> healthy = new HashSet<>();
     private boolean holding;
     private boolean lost;
@@ -51,7 +59,8 @@ final class HeldRequests {
         }
     }
 
-    HeldRequests(Terminal terminal, RedeployLease lease, HostCommands host, Times times) {
+    HeldRequests(Terminal terminal, RedeployLease lease, HostCommands host, Times times, Endpoint haproxy) {
+        this.haproxy = haproxy;
         this.terminal = terminal;
         this.lease = lease;
         this.host = host;
@@ -71,6 +80,7 @@ final class HeldRequests {
             unfinished = ProgressSpinner.during(
                     terminal, "waiting for running requests to end", () -> lease.hold(times.limit(), times.finish()));
             holding = true;
+            witness = connect();
             terminal.say("there is no other copy of " + target.titles(lease.held()) + "; its requests wait for up to "
                     + DurationText.of(times.limit()));
             if (!unfinished.isEmpty()) {
@@ -83,6 +93,16 @@ final class HeldRequests {
             }
             lost = true;
             terminal.say(refused.getMessage() + "; requests may fail; continuing because of --anyway");
+        }
+    }
+
+    private Optional<SocketChannel> connect() {
+        try {
+            SocketChannel channel = SocketChannel.open(new InetSocketAddress(haproxy.host(), haproxy.port()));
+            channel.configureBlocking(false);
+            return Optional.of(channel);
+        } catch (IOException inAnotherNetwork) {
+            return Optional.empty();
         }
     }
 
@@ -141,6 +161,13 @@ final class HeldRequests {
         while (result.open() > 0 && !deadline.hasPassed()) {
             Thread.sleep(ReadinessWait.POLL);
             result = lease.release();
+        }
+        if (witness.isPresent()) {
+            try (SocketChannel channel = witness.get()) {
+                if (channel.read(ByteBuffer.allocate(1)) != 0) {
+                    throw new IOException("HAProxy has restarted");
+                }
+            }
         }
         return result;
     }

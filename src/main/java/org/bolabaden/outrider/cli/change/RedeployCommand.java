@@ -11,6 +11,7 @@ import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.BaseCommand;
 import org.bolabaden.outrider.cli.terminal.ProgressSpinner;
 import org.bolabaden.outrider.cli.terminal.Terminal;
+import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.config.registry.yaml.DurationText;
@@ -108,8 +109,13 @@ public final class RedeployCommand extends BaseCommand {
             HostCommands host = System.getenv().containsKey(WRAPPER_DIRECTORY)
                     ? new WrapperHostCommands(terminal)
                     : new DirectHostCommands(terminal, command);
-            Redeployment.Options options =
-                    new Redeployment.Options(ShellWords.line(command), anyway, throughTraefik, deadline, times);
+            Redeployment.Options options = new Redeployment.Options(
+                    ShellWords.line(command),
+                    anyway,
+                    throughTraefik,
+                    deadline,
+                    times,
+                    settings.discovery().map(DiscoverySettings::hopBind).orElse(DiscoverySettings.USUAL_HOP_BIND));
             Optional<WayBack> wayBack =
                     rollback ? Optional.of(WayBack.of(scope.containers(), options.typed())) : Optional.empty();
             return new Redeployment(terminal, sidecar, host, lease, scope, wayBack, options).run();

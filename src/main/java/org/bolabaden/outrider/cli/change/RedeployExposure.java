@@ -9,19 +9,23 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.docker.LabelDeclaredRouter;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
+import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.SiteTitle;
 import org.bolabaden.outrider.report.api.json.DiscoveredRoutesJson;
+import org.bolabaden.outrider.support.names.HostName;
 
 /**
  * What a redeployment can neither hold nor drain, although its containers serve it. Pure.
  *
  * @param containers the containers that may be replaced
+ * @param entryPoints those at which requests can wait; empty without discovery
  * @param authServers the auth servers of each host of this node, as {@code HOST:PORT}
  */
 record RedeployExposure(
         RedeployAffectedBackends target,
         List<Container> containers,
         List<DiscoveredRoutesJson.Home> localOnly,
+        List<String> entryPoints,
         Map<String, Set<String>> authServers) {
 
     /**
@@ -61,13 +65,31 @@ record RedeployExposure(
                 .filter(home ->
                         ReplacedContainers.hasRouter(container, home.router().replaceFirst("@.*", "")))
                 .map(home -> "the requests of the local-only router " + home.router());
-        Stream<String> tcp = LabelDeclaredRouter.of(container)
-                .filter(router -> router.protocol() == Protocol.TCP)
-                .map(router -> "the connections of the TCP router " + router.name());
+        Stream<String> others = LabelDeclaredRouter.of(container)
+                .filter(router -> !isCovered(router))
+                .filter(router ->
+                        localOnly.stream().noneMatch(home -> home.router().startsWith(router.name() + "@")))
+                .map(router -> "the connections of the " + router.protocol() + " router " + router.name());
         Stream<String> ports = publishedPorts(container)
                 .filter(port -> !target.hasPort(port))
                 .map(port -> "the connections to the published port " + port);
-        return Stream.of(local, tcp, ports).flatMap(Function.identity());
+        return Stream.of(local, others, ports).flatMap(Function.identity());
+    }
+
+    /** A host with client certificates is no HTTP service, since its connections are passed through. */
+    private boolean isCovered(LabelDeclaredRouter router) {
+        List<String> hosts = Rule.readOrGuess(router.rule()).hosts().stream()
+                .filter(HostName::isValid)
+                .toList();
+        Stream<String> served = target.services().stream()
+                .filter(service -> service.section().equals("http"))
+                .flatMap(service ->
+                        Stream.concat(Stream.of(SiteTitle.hostOf(service.name())), service.aliases().stream()));
+        Stream<String> asked = router.container().label(router.prefix() + "entrypoints").stream()
+                .flatMap(names -> Stream.of(names.split(",")));
+        return router.protocol() == Protocol.HTTP
+                && (hosts.isEmpty() || served.anyMatch(hosts::contains))
+                && (entryPoints.isEmpty() || asked.map(String::strip).allMatch(entryPoints::contains));
     }
 
     /** A site that asks its auth server by a site's name has its question held like any request. */

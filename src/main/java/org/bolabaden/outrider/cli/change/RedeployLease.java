@@ -83,6 +83,11 @@ final class RedeployLease implements AutoCloseable {
         return lock.authServers();
     }
 
+    /** Returns the entry points of this node's Traefik at which requests can wait. */
+    List<String> entryPoints() {
+        return lock.entryPoints();
+    }
+
     /** Has new requests wait, and returns how many running ones of each service have not finished in their time. */
     Map<String, Long> hold(Duration limit, Duration finish) throws IOException {
         String query = "?limit=" + limit.toMillis() + "ms&finish=" + finish.toMillis() + "ms";

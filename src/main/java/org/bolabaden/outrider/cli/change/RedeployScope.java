@@ -3,7 +3,6 @@ package org.bolabaden.outrider.cli.change;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -147,7 +146,7 @@ record RedeployScope(
 
     /** Returns the clients for whose failure the user must give his consent. A standby has none. */
     List<Unheld> unheld(RedeployLease lease) {
-        RedeployExposure exposure = exposure(lease.authServers());
+        RedeployExposure exposure = exposure(lease);
         Stream<Unheld> databases =
                 containers.target().only(service -> unmoved().contains(service.name())).backends().stream()
                         .filter(ServiceJson.Backend::serving)
@@ -161,7 +160,7 @@ record RedeployScope(
                 .toList();
     }
 
-    RedeployExposure exposure(Map<String, Set<String>> authServers) {
-        return new RedeployExposure(containers.target(), running, localOnly, authServers);
+    RedeployExposure exposure(RedeployLease lease) {
+        return new RedeployExposure(containers.target(), running, localOnly, lease.entryPoints(), lease.authServers());
     }
 }

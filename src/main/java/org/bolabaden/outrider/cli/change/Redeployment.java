@@ -14,6 +14,7 @@ import org.bolabaden.outrider.cli.command.BaseCommand;
 import org.bolabaden.outrider.cli.terminal.ProgressSpinner;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.fleet.docker.ContainerRun;
+import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.PrintableText;
 import org.bolabaden.outrider.support.time.Deadline;
 
@@ -42,6 +43,7 @@ final class Redeployment {
     private final HeldRequests requests;
     private final RedeployDrains drains;
     private final String name;
+    private List<ContainerRun> beside = List.of();
     private boolean begun;
     private boolean judged;
     private boolean rolledBack;
@@ -52,6 +54,7 @@ final class Redeployment {
      * @param typed the user's command
      * @param anyway whether to continue although some clients will find no backend
      * @param throughTraefik whether clients come through Traefik, by a file that Outrider writes
+     * @param haproxy where the requests wait
      * @param deadline how long to wait for the new containers; its timeout also limits the wait for sessions to end
      */
     record Options(
@@ -60,7 +63,8 @@ final class Redeployment {
 
             boolean throughTraefik,
             ReadinessDeadline deadline,
-            HeldRequests.Times hold) {}
+            HeldRequests.Times hold,
+            Endpoint haproxy) {}
 
     /** Prepares the redeployment. Nothing is changed until {@link #run} is called. */
     Redeployment(
@@ -81,7 +85,7 @@ final class Redeployment {
         this.target = containers.target();
         this.closed = scope.closed();
         this.options = options;
-        this.requests = new HeldRequests(terminal, lease, host, options.hold());
+        this.requests = new HeldRequests(terminal, lease, host, options.hold(), options.haproxy());
         this.drains = new RedeployDrains(terminal, sidecar, target, closed);
         this.name = target.titles(target.names());
     }
@@ -94,7 +98,7 @@ final class Redeployment {
                     wayBack.get().secure();
                 }
                 unheld.addAll(scope.unheld(lease));
-                RedeployExposure exposure = scope.exposure(lease.authServers());
+                RedeployExposure exposure = scope.exposure(lease);
                 drains.drain(scope.toDrain(), options)
                         .forEach(service -> unheld.add(exposure.ofService(service, "some sessions have not ended")));
                 return replace();
@@ -126,7 +130,7 @@ final class Redeployment {
             drains.printStillDrained();
         } else {
             drains.undrain();
-            terminal.say("interrupted; the container was not changed");
+            terminal.say("the container was not changed");
         }
     }
 
@@ -134,6 +138,7 @@ final class Redeployment {
         RedeployFailedRequestsCheck requestsCheck = new RedeployFailedRequestsCheck(terminal, sidecar, lease, target);
         ReadinessWait readiness = new ReadinessWait(sidecar, containers, requests);
         List<ContainerRun> before = containers.now(List.of());
+        beside = containers.beside(before);
         requests.hold(target, options.anyway());
         Deadline firstHalf = Deadline.after(requests.limit().dividedBy(2));
         terminal.say("$ " + options.typed());
@@ -190,10 +195,14 @@ final class Redeployment {
                         || clients.containers().isEmpty()
                         || !Collections.disjoint(clients.containers(), ended))
                 .toList();
+        Set<String> others = new ContainerChanges(beside, containers.beside(before)).ended();
+        others.forEach(other -> terminal.say(terminal.bad("clients may have failed, since the command has replaced "
+                + other + " too; leave out the name to cover the whole project")));
         hit.forEach(clients -> terminal.say(terminal.bad("clients may have failed, since " + clients.sentence())));
         return !requestsCheck.haveFailed(requests, drains.services(), closed::includes, ended, options.throughTraefik())
                 && !requests.hasLostAny()
-                && hit.isEmpty();
+                && hit.isEmpty()
+                && others.isEmpty();
     }
 
     private void recover(

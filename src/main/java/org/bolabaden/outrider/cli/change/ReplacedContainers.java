@@ -13,6 +13,7 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.docker.ContainerRun;
 import org.bolabaden.outrider.fleet.docker.DockerApi;
+import org.bolabaden.outrider.fleet.docker.LabelDeclaredRouter;
 
 /**
  * The containers that a redeployment replaces. A Compose service name does not identify them: many projects have a
@@ -55,12 +56,21 @@ record ReplacedContainers(
                 .map(ContainerRun::container)
                 .anyMatch(old ->
                         old.name().equals(container.name()) && old.project().equals(container.project()));
+        return runs(follows.or(this::includes));
+    }
+
+    /** Returns the other containers of these containers' projects that have clients of their own. */
+    List<ContainerRun> beside(List<ContainerRun> own) {
+        return runs(other -> !other.project().isEmpty()
+                && own.stream().anyMatch(one -> one.container().project().equals(other.project()))
+                && own.stream().noneMatch(one -> one.container().name().equals(other.name()))
+                && (other.ports().stream().anyMatch(port -> port.published() > 0)
+                        || LabelDeclaredRouter.of(other).findAny().isPresent()));
+    }
+
+    private List<ContainerRun> runs(Predicate<Container> wanted) {
         try {
-            return docker.isEmpty()
-                    ? List.of()
-                    : docker.get()
-                            .runs(container ->
-                                    !container.isOneOff() && (includes(container) || follows.test(container)));
+            return docker.isEmpty() ? List.of() : docker.get().runs(wanted.and(container -> !container.isOneOff()));
         } catch (IOException silent) {
             return List.of();
         }

@@ -54,11 +54,16 @@ public class RedeploysResource {
      *
      * @param held the services whose requests can be held
      * @param notHeld why each other service that was to be held cannot be
+     * @param entryPoints those of this node's Traefik at which requests can wait
      * @param authServers the auth servers of each host of this node, as {@code HOST:PORT}
      */
     @RegisterForReflection
     public record RedeployLock(
-            String id, List<String> held, Map<String, String> notHeld, Map<String, Set<String>> authServers) {}
+            String id,
+            List<String> held,
+            Map<String, String> notHeld,
+            Map<String, Set<String>> authServers,
+            List<String> entryPoints) {}
 
     /**
      * A hold that has begun.
@@ -128,7 +133,8 @@ public class RedeploysResource {
                 locked.hold().id(),
                 locked.hold().held().stream().map(ServiceName::value).toList(),
                 notHeld,
-                copies.authServers());
+                copies.authServers(),
+                copies.entryPoints());
     }
 
     private static List<ServiceName> names(List<String> texts) {

@@ -82,6 +82,15 @@ public record LocalCopies(
                 .flatMap(chain -> chain.middlewares().stream());
     }
 
+    /** Returns the names of the entry points at which all nodes serve the sites. */
+    public List<String> entryPoints() {
+        return discoveryLoop
+                .view()
+                .ownHop()
+                .map(own -> own.hops().ownEntryPoints())
+                .orElse(List.of());
+    }
+
     /** Returns the auth servers of each host that this node judges clients for, as {@code HOST:PORT}. */
     public Map<String, Set<String>> authServers() {
         Map<String, Set<String>> servers = new TreeMap<>();

@@ -32,7 +32,7 @@ final class ProjectContainers {
         try {
             return ApiJsonMapper.read(
                     new ObjectMapper().readTree("""
-                            {"name": "%s", "section": "%s", %s "backends": [
+                            {"name": "%s", "section": "%s", "aliases": [], %s "backends": [
                              {"service": "%1$s", "backend": "node1:%d", "node": "node1", "local": true, "up": true, "containers": [%s]}]}
                             """.formatted(
                                     name, rule.isEmpty() ? "tcp" : "http", rule.isEmpty() ? "" : route, port, named)),

@@ -24,7 +24,16 @@ class RedeployOfAProjectTest {
 
     private final List<Container> running = List.of(
             container("shop", "pages", List.of(port(9091)), "traefik.http.routers.metrics.rule=Host(`metrics.local`)"),
-            container("shop", "api", List.of(), "traefik.tcp.routers.mqtt.rule=HostSNI(`mqtt.example.org`)"),
+            container(
+                    "shop",
+                    "api",
+                    List.of(),
+                    "traefik.tcp.routers.mqtt.rule=HostSNI(`mqtt.example.org`)",
+                    "traefik.http.routers.api.rule=Host(`shop.example.org`)",
+                    "traefik.http.routers.api.entrypoints=web, websecure",
+                    "traefik.http.routers.inner.rule=Host(`shop.example.org`)",
+                    "traefik.http.routers.inner.entrypoints=office",
+                    "traefik.http.routers.mtls.rule=Host(`partners.example.org`)"),
             container("shop", "db", List.of(port(15432))),
             container("forum", "web", List.of()));
     private final List<ServiceJson.Service> services = List.of(
@@ -77,6 +86,7 @@ class RedeployOfAProjectTest {
                 List.of(
                         new DiscoveredRoutesJson.Home("metrics@docker", "", ""),
                         new DiscoveredRoutesJson.Home("metrics@file", "", "")),
+                List.of("web", "websecure"),
                 Map.of(
                         "wiki.example.org", Set.of("10.8.0.1:9091"),
                         "git.example.org", Set.of("admin.example.org:443"),
@@ -89,6 +99,8 @@ class RedeployOfAProjectTest {
                         "the requests of the local-only router metrics@docker cannot be held; they fail while shop-pages-1 is replaced",
                         "the connections to the published port 9091 cannot be held; they fail while shop-pages-1 is replaced",
                         "the logins of wiki.example.org cannot be held; they fail while shop-pages-1 is replaced",
+                        "the connections of the HTTP router inner cannot be held; they fail while shop-api-1 is replaced",
+                        "the connections of the HTTP router mtls cannot be held; they fail while shop-api-1 is replaced",
                         "the connections of the TCP router mqtt cannot be held; they fail while shop-api-1 is replaced");
     }
 }

@@ -50,7 +50,8 @@ class LongDrawnRedeploys {
         IMPATIENT_CLIENTS,
         LATE_CONTAINER,
         OUTRIDER_RESTARTS,
-        HAPROXY_RELOADS
+        HAPROXY_RELOADS,
+        HAPROXY_DIES
     }
 
     @TempDir
@@ -174,6 +175,11 @@ class LongDrawnRedeploys {
             case OUTRIDER_RESTARTS -> {
                 alder.outrider().restart();
                 send(100, "later", Duration.ofSeconds(20));
+            }
+            case HAPROXY_DIES -> {
+                pass(1_000);
+                alder.haproxy().kill();
+                alder.haproxy().start();
             }
             case HAPROXY_RELOADS ->
                 Reports.eventually(
