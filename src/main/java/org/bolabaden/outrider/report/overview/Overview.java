@@ -63,12 +63,15 @@ public record Overview(
 
     /**
      * Returns true if the status is {@code ok} and {@code outrider status} exits with 0: nothing is down, and no cause
-     * {@linkplain CauseKind#degrades degrades} it. Another fault, such as one dead backend of two, leaves the status
+     * {@linkplain CauseKind#degrades degrades} it or keeps clients from a published path. Another fault, such as one dead backend of two, leaves the status
      * {@code ok}.
      */
     public boolean isOk() {
         return condition != Condition.DOWN
-                && causes.stream().noneMatch(cause -> cause.kind().degrades());
+                && causes.stream()
+                        .noneMatch(cause -> cause.kind().degrades()
+                                || (cause.kind() == CauseKind.CLOSED_BY_DEFAULT
+                                        && cause.condition().isBad()));
     }
 
     /** Returns the overview with the change applied to each cause. */
