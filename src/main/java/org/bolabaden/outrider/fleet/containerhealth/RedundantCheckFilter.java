@@ -280,8 +280,10 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
                             scheduler().engine().probeSoon(new BackendId(LocalContainerPortStates.SERVICE, port)));
         }
         boolean waking = portStates.sleeps(discovered) && ScaleToZeroState.isHeld(result);
-        ProbeResult seen = InferredCheckResults.byRoundTrip(result, waking);
-        if (result.passed()
+        // Such a Traefik is at work, and the container's port tells the rest.
+        boolean unreadable = result.failure().equals(Optional.of(FailureReason.NO_COMMON_CIPHER));
+        ProbeResult seen = InferredCheckResults.byRoundTrip(result, waking || unreadable);
+        if ((result.passed() || unreadable)
                 && portStates.decision(discovered) instanceof ContainerProbeDecision.Dead(FailureReason reason)) {
             seen = health.of(backend.id())
                     .map(health -> InferredCheckResults.failed(reason, health, result.at()))

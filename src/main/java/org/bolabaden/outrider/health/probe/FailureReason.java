@@ -13,6 +13,9 @@ public record FailureReason(Kind kind, String detail) {
     /** The failure detail for a name that resolves to this node's loopback, which the registry may not use. */
     public static final String LOOPBACK = "loopback";
 
+    /** The server takes no cipher or key exchange that Java offers. Browsers may well have one. */
+    public static final FailureReason NO_COMMON_CIPHER = new FailureReason(Kind.TLS, "no_common_cipher");
+
     /** Docker is stopping a container, and another node's copy serves. */
     public static final FailureReason STOPPING = new FailureReason(Kind.ABSENT, "stopping");
 

@@ -53,6 +53,9 @@ public final class FailureReasonMapper {
     }
 
     private static String tlsWord(SSLException failure) {
+        if (says(failure, "received fatal alert: handshake_failure")) {
+            return FailureReason.NO_COMMON_CIPHER.detail();
+        }
         String word = failure instanceof SSLProtocolException || speaksNoTls(failure) ? "protocol" : "handshake";
         // The innermost cause is the most telling: expired inside "path validation failed" inside "handshake failed".
         for (Throwable cause = failure.getCause(); cause != null; cause = cause.getCause()) {
