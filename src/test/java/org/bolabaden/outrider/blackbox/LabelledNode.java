@@ -44,7 +44,9 @@ final class LabelledNode implements AutoCloseable {
         this.directory = Files.createDirectory(parent.resolve(name));
         this.certificate = pki.issue(name, "DNS:*.example.org");
         this.traefik = trustingTraefik()
-                .settings(metrics ? "metrics: {prometheus: {}}\n" : "")
+                // A drain waits for the idle connections too.
+                .settings("serversTransport: {forwardingTimeouts: {idleConnTimeout: 3s}}\n"
+                        + (metrics ? "metrics: {prometheus: {}}\n" : ""))
                 .file(LABELS, labels())
                 .start();
         this.sidecar = new Sidecar(directory);

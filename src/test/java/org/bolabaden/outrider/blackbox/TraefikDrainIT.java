@@ -53,7 +53,7 @@ class TraefikDrainIT {
             Artefact.Ended impatient = Artefact.runIn(directory, "drain", backend, "--wait", "--timeout", "1s");
             assertThat(impatient.exit()).as(impatient.out()).isOne();
 
-            // Traefik keeps the connection after the response, for longer than the command waits.
+            // Traefik keeps the connection for 90 s after the response.
             local.release();
             Artefact.Ended patient = Artefact.runIn(directory, "drain", backend, "--wait");
             assertThat(patient.out()).contains("no session is left");

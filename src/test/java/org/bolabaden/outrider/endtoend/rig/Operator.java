@@ -66,7 +66,7 @@ public record Operator(Fleet fleet, FleetNode node) {
                 .flatMap(part -> part)
                 .toArray(String[]::new);
         CompletableFuture<Pki.Programs.Ended> command =
-                CompletableFuture.supplyAsync(() -> node.outrider().run(words));
+                CompletableFuture.supplyAsync(() -> node.outrider().run(words), Thread::startVirtualThread);
         Reports.eventually(
                 () -> assertThat(Files.exists(asked) || command.isDone()).isTrue());
         assertThat(command.isDone()).as(() -> command.join().text()).isFalse();
