@@ -89,7 +89,7 @@ class Site:
 
     def reloads(self) -> int:
         """How often a server has loaded all data from another so far."""
-        return sum(Path(server.log).read_text().count("Full resync from") for server in self.redis.redis)
+        return sum(Path(server.log).read_text().count("Synchronization with replica") for server in self.redis.redis)
 
     def fill(self, megabytes: int) -> None:
         """Stores that much in values of 1 kB, no faster than the replicas copy it."""
