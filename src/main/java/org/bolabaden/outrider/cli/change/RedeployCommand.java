@@ -166,7 +166,7 @@ public final class RedeployCommand extends BaseCommand {
     }
 
     private static boolean agreed(Terminal terminal) throws IOException {
-        terminal.say("these clients get errors if their container is replaced, and the exit code is then 1");
+        terminal.say("if the command stops their container, these clients get errors, and the exit code is 1");
         if (!Terminal.isTerminal(0)) {
             return false;
         }

@@ -67,8 +67,8 @@ record RedeployExposure(
                 .map(home -> "the requests of the local-only router " + home.router());
         Stream<String> others = LabelDeclaredRouter.of(container)
                 .filter(router -> !isCovered(router))
-                .filter(router ->
-                        localOnly.stream().noneMatch(home -> home.router().startsWith(router.name() + "@")))
+                .filter(router -> router.protocol() != Protocol.HTTP
+                        || localOnly.stream().noneMatch(home -> home.router().startsWith(router.name() + "@")))
                 .map(router -> "the connections of the " + router.protocol() + " router " + router.name());
         Stream<String> ports = publishedPorts(container)
                 .filter(port -> !target.hasPort(port))

@@ -85,6 +85,7 @@ class RedeployOfAProjectTest {
                 running.subList(0, 3),
                 List.of(
                         new DiscoveredRoutesJson.Home("metrics@docker", "", ""),
+                        new DiscoveredRoutesJson.Home("mqtt@docker", "", ""),
                         new DiscoveredRoutesJson.Home("metrics@file", "", "")),
                 List.of("web", "websecure"),
                 Map.of(

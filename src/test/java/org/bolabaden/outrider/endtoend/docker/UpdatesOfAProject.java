@@ -316,6 +316,7 @@ class UpdatesOfAProject {
     @Order(5)
     void theManualsRecipeUpdatesAllHostsAndStopsAtTheFirstFailure() throws IOException {
         nodes.forEach(DockerHost::serveSsh);
+        nodes.forEach(node -> node.sh("docker tag nginx:1.31 traefik/whoami"));
         Path laptop = Files.createDirectories(hosts.directory().resolve("laptop"));
         String file = ManualSection.COPIES.file();
         nodes.forEach(

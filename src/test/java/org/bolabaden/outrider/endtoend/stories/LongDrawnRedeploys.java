@@ -14,10 +14,12 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.haproxy.PatientSocket;
 import org.bolabaden.outrider.blackbox.Pki;
 import org.bolabaden.outrider.endtoend.rig.ClientRequest;
 import org.bolabaden.outrider.endtoend.rig.Commands;
+import org.bolabaden.outrider.endtoend.rig.Connection;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.HttpMessage;
@@ -103,12 +105,16 @@ class LongDrawnRedeploys {
         for (int number = 0; number < requests; number++) {
             FleetNode node = fleet.node(1 + number % 2);
             ClientRequest request = ClientRequest.of(Sites.url("shop") + path).by("POST");
-            statuses.add(CompletableFuture.supplyAsync(
-                    () -> fleet.client(Source.STRANGER)
-                            .askOnce(node.publicAddress(), request, patience, fleet.trust())
-                            .status(),
-                    Thread::startVirtualThread));
+            statuses.add(CompletableFuture.supplyAsync(() -> ask(node, request, patience), Thread::startVirtualThread));
             pass(20);
+        }
+    }
+
+    private int ask(FleetNode node, ClientRequest request, Duration patience) {
+        try (Connection connection = fleet.client(Source.STRANGER).connect(node.publicAddress(), request)) {
+            return connection.waitingUpTo(patience).exchange(request).status();
+        } catch (IOException failed) {
+            return 0;
         }
     }
 
@@ -207,8 +213,11 @@ class LongDrawnRedeploys {
                         .contains("gpc0=500 "));
             });
 
-            System.out.println("redeploys: " + failures() + " of 500 failed on a busy host\n" + ended.text());
-            assertThat(failures()).isZero();
+            assertThat(statuses.stream().collect(Collectors.groupingBy(CompletableFuture::join, Collectors.counting())))
+                    .as(() -> ended.text()
+                            + alder.traefik().log()
+                            + alder.haproxy().log())
+                    .isEqualTo(Map.of(200, 500L));
             assertThat(ended.exit()).isZero();
         } finally {
             burners.forEach(Process::destroy);
