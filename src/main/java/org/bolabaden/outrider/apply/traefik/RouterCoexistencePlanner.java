@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -389,8 +390,11 @@ final class RouterCoexistencePlanner {
         if (elsewhere.filter(protection -> protection.rules().isEmpty()).isPresent()) {
             return withoutRouters(service);
         }
-        List<String> except = Stream.concat(
-                        own.stream(), elsewhere.stream().flatMap(protection -> protection.rules().stream()))
+        List<String> except = Stream.of(
+                        own.stream(),
+                        elsewhere.stream().flatMap(protection -> protection.rules().stream()),
+                        lastResorts(service, taking))
+                .flatMap(Function.identity())
                 .distinct()
                 .toList();
         int length = new OfService(true, true, true, 0, except, middlewares)
@@ -407,6 +411,16 @@ final class RouterCoexistencePlanner {
                 priority,
                 except,
                 middlewares);
+    }
+
+    /** Where this node may use no backend of an open site, even a router that is meant to come last keeps its clients. */
+    private Stream<String> lastResorts(Service service, Collection<UserDefinedRouter> taking) {
+        boolean yields =
+                service.backends().isEmpty() && (access(service) == Access.UNSAID || access(service) == Access.OPEN);
+        return taking.stream()
+                .filter(router -> yields && router.present() && router.priority() <= LAST)
+                .filter(router -> !router.rule().takesUnnamedHosts() && isExcludable(router))
+                .map(UserDefinedRouter::text);
     }
 
     /**

@@ -100,6 +100,16 @@ class RouterCoexistencePlannerTest {
     }
 
     @Test
+    void aRouterThatComesLastKeepsItsHostWhereThisNodeMayUseNoBackend() {
+        String rule = "Host(`app.example.org`)";
+        UserDefinedRouter last = UserDefinedRouter.of("theirs@docker", rule, List.of(), false, 1);
+
+        assertThat(routers(decide(Renderings.service(HOST), List.of(), last)).except())
+                .containsExactly(rule);
+        assertThat(routers(decide(last)).except()).isEmpty();
+    }
+
+    @Test
     void aLoginAtAnAliasProtectsTheWholeService() {
         Decision decision =
                 decide(app().aliases("admin.example.org"), List.of(), router("Host(`admin.example.org`)", "auth@file"));
