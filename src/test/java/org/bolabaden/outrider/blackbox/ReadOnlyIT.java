@@ -57,7 +57,7 @@ class ReadOnlyIT {
             peers                                  | 0 | peer
             render --dry-run                       | 0 | backend
             render                                 | 0 | haproxy.cfg
-            redeploy --anyway shop -- true         | 0 | shop
+            redeploy --anyway shop -- true         | 1 | shop answers, and is back
             forget blog                            | 2 | blog
             forget-primary shop                    | 2 | shop
             certificates                           | 0 | certificate
