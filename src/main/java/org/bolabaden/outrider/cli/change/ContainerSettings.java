@@ -3,6 +3,8 @@ package org.bolabaden.outrider.cli.change;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -96,8 +98,17 @@ record ContainerSettings(JsonNode inspected) {
         return all.deepCopy().retain(CHOSEN_OF_A_NETWORK).put("MacAddress", mac.startsWith(DERIVED_MAC) ? "" : mac);
     }
 
-    boolean hasMountAt(String path) {
-        return inspected.path("Mounts").findValuesAsText("Destination").contains(path);
+    /**
+     * Returns true if a file came from an archive before the container started, as Compose's secrets and configs without a
+     * {@code file} do. Unlike a program, an archive gives its files whole seconds.
+     */
+    boolean wasCopiedIn(String path, Instant modified) {
+        return modified.equals(modified.truncatedTo(ChronoUnit.SECONDS))
+                && modified.isAfter(
+                        Instant.parse(inspected.path("Created").asText()).minusSeconds(1))
+                && modified.isBefore(
+                        Instant.parse(inspected.at("/State/StartedAt").asText()).plusSeconds(1))
+                && !inspected.path("Mounts").findValuesAsText("Destination").contains(path);
     }
 
     /** Leaves out the environment. */

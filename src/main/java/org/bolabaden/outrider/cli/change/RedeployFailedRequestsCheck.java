@@ -34,15 +34,11 @@ final class RedeployFailedRequestsCheck {
     private final SidecarClient sidecar;
     private final RedeployLease lease;
     private final RedeployAffectedBackends target;
-
     private final Map<String, Traffic> before;
     private final Map<String, LocalCopies.Tally> start;
     private Map<String, LocalCopies.Tally> ready = Map.of();
 
-    /**
-     * Reads the counters at the beginning.
-     *
-     */
+    /** Reads the counters at the beginning. */
     RedeployFailedRequestsCheck(
             Terminal terminal, SidecarClient sidecar, RedeployLease lease, RedeployAffectedBackends target) {
         this.terminal = terminal;

@@ -60,7 +60,6 @@ final class Redeployment {
     record Options(
             String typed,
             boolean anyway,
-
             boolean throughTraefik,
             ReadinessDeadline deadline,
             HeldRequests.Times hold,

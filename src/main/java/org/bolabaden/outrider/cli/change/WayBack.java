@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +26,8 @@ import org.bolabaden.outrider.support.json.JsonTrees;
  */
 final class WayBack {
     private static final String KEPT = "outrider-previous";
+    // Each changed file costs a request. Those of Compose lie near the root.
+    private static final int MAX_CHANGED = 200;
     private static final JsonNode NOTHING = MissingNode.getInstance();
     // This removes the stopped containers first, and then every image without one.
     private static final Pattern PRUNES_ALL = Pattern.compile("system prune[^;&|]* (--all|-[a-z]*a)");
@@ -83,9 +87,15 @@ final class WayBack {
     private void secure(ContainerRun old) throws IOException {
         ContainerSettings own = new ContainerSettings(docker.call("GET", at(old) + "/json", NOTHING));
         settings.put(old.id(), own);
-        for (String path : docker.call("GET", at(old) + "/changes", NOTHING).findValuesAsText("Path")) {
-            if (path.matches("/run/secrets/[^/]+") && !own.hasMountAt(path)) {
-                throw new IOException("Compose has copied " + path + " into it; give that secret a file");
+        List<String> changed = docker.call("GET", at(old) + "/changes", NOTHING).findValuesAsText("Path").stream()
+                .sorted(Comparator.comparingInt(path -> Path.of(path).getNameCount()))
+                .limit(MAX_CHANGED)
+                .toList();
+        for (String path : changed) {
+            if (docker.modified(old.id(), path)
+                    .filter(time -> own.wasCopiedIn(path, time))
+                    .isPresent()) {
+                throw new IOException("Compose has copied " + path + " into it; give that secret or config a file");
             }
         }
         docker.call("POST", tagging(old, keptTag(old)), NOTHING);

@@ -11,8 +11,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.support.http.HttpExchange;
 import org.bolabaden.outrider.support.http.UnixSocket;
@@ -187,6 +190,19 @@ public record DockerApi(Path socket) {
         byte[] bytes = body.isMissingNode() ? new byte[0] : JsonTrees.bytes(body);
         try (HttpExchange exchange = send(method, version() + path, bytes, CHANGE_MILLIS)) {
             return JsonTrees.parse(readAll(exchange));
+        }
+    }
+
+    /** Returns when a container's file was changed; empty if it is gone. */
+    public Optional<Instant> modified(String id, String file) {
+        String path = "/containers/" + id + "/archive?path=" + URLEncoder.encode(file, StandardCharsets.UTF_8);
+        try (HttpExchange exchange = send("HEAD", version() + path, new byte[0], TIMEOUT_MILLIS)) {
+            String status = exchange.header("X-Docker-Container-Path-Stat").orElseThrow(IOException::new);
+            return Optional.of(Instant.parse(JsonTrees.parse(Base64.getDecoder().decode(status))
+                    .path("mtime")
+                    .asText()));
+        } catch (IOException gone) {
+            return Optional.empty();
         }
     }
 

@@ -47,6 +47,7 @@ class WayBackTest {
             volumes: {named: {}}
             END
             docker build -q -t shop:1 .; PASSWORD=quince docker compose up -d
+            docker exec shop-web-1 /bin/sh -c 'echo 1 >/written'
             """;
     private static final String SETTINGS = """
             docker inspect shop-web-1 shop-tunnel-1 -f '{{.Image}} {{.State.Running}} {{.Config.Env}} {{.Config.Labels}} {{.HostConfig.RestartPolicy}}
@@ -159,14 +160,15 @@ class WayBackTest {
         assertThat(sh(ALL)).doesNotContain("outrider");
     }
 
-    @Test
-    void soIsASecretThatComposeHasCopiedIntoAContainer() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"secrets", "configs"})
+    void soIsAFileThatComposeHasCopiedIntoAContainer(String kind) throws IOException {
         start(false);
         sh("""
-                echo '{services: {web: {secrets: [key]}}, secrets: {key: {environment: PASSWORD}}}' >compose.override.yaml
+                echo '{services: {web: {%1$s: [key]}}, %1$s: {key: {environment: PASSWORD}}}' >compose.override.yaml
                 PASSWORD=quince docker compose up -d
-                """);
+                """.formatted(kind));
 
-        assertThatThrownBy(this::secured).hasMessageContaining("Compose has copied /run/secrets/key");
+        assertThatThrownBy(this::secured).hasMessageMatching(".*Compose has copied (/run/secrets)?/key .*");
     }
 }
