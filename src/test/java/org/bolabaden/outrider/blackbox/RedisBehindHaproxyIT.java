@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
@@ -140,11 +141,12 @@ class RedisBehindHaproxyIT {
         try (RedisWriters writers = writers()) {
             RedisProcess old = fleet.primary();
             old.kill();
-            RedisWriters.sendAndGiveUp(port, "abandoned", 1);
+            RedisWriters.sendAndGiveUp(port, "abandoned", 1, Duration.ZERO);
+            RedisWriters.sendAndGiveUp(port, "late", 60_000, Duration.ofMillis(400));
             RedisProcess next = awaitSuccessorOf(old);
             writers.awaitWrites();
 
-            assertThat(next.ask("EXISTS", "abandoned")).isEqualTo(0L);
+            assertThat(next.ask("EXISTS", "abandoned", "late")).isEqualTo(0L);
 
             assertThat(writers.errors()).hasSizeLessThanOrEqualTo(2);
         }

@@ -88,7 +88,7 @@ class RedisFailoverIT {
             site.fleet.awaitQuiet();
 
             writers.kill(site.redis(1));
-            RedisWriters.sendAndGiveUp(site.port, "abandoned", 1);
+            RedisWriters.sendAndGiveUp(site.port, "abandoned", 1, Duration.ZERO);
             await().atMost(Sidecar.TIMEOUT)
                     .until(() -> site.edge
                             .ask("show stat")
@@ -96,13 +96,14 @@ class RedisFailoverIT {
                             .noneMatch(row -> row.startsWith("redis-main")
                                     && row.contains("" + site.redis(1).port())
                                     && row.contains(",UP,")));
-            RedisWriters.sendAndGiveUp(site.port, "large", 60_000);
+            RedisWriters.sendAndGiveUp(site.port, "large", 60_000, Duration.ZERO);
+            RedisWriters.sendAndGiveUp(site.port, "late", 60_000, Duration.ofMillis(400));
             RedisProcess next = site.fleet.awaitOtherThan(site.redis(1));
             site.awaitWriteTo(next);
             writers.awaitWrites();
 
             assertThat(writers.errors()).hasSizeLessThanOrEqualTo(2 * CONNECTIONS);
-            assertThat(next.ask("EXISTS", "abandoned", "large")).isEqualTo(0L);
+            assertThat(next.ask("EXISTS", "abandoned", "large", "late")).isEqualTo(0L);
         }
     }
 

@@ -80,9 +80,10 @@ final class RedisWriters implements AutoCloseable {
         }
     }
 
-    /** Sends a write of that key and size, and hangs up without waiting for the answer. */
-    static void sendAndGiveUp(int port, String key, int bytes) throws IOException {
+    /** Sends a write of that key and size after a silence, and hangs up without waiting for the answer. */
+    static void sendAndGiveUp(int port, String key, int bytes, Duration silence) throws IOException {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            LockSupport.parkNanos(silence.toNanos());
             String request = "AUTH %s\r\nSET %s %s\r\n".formatted(RedisSite.PASSWORD, key, "x".repeat(bytes));
             socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
         }

@@ -1,7 +1,6 @@
 package org.bolabaden.outrider.apply.haproxy.sessions;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -10,6 +9,8 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.Session;
@@ -22,8 +23,6 @@ import org.bolabaden.outrider.apply.haproxy.socket.Session;
  * is hit instead can only be a request on its runtime API.
  */
 record OldWorkerClient(MasterSocket master) {
-    // Shutting 200 sessions takes some 30 ms in each HAProxy version, and fits the 16,000 bytes of a line.
-    private static final int BATCH = 200;
 
     /**
      * The sessions that were found and shut in old workers.
@@ -101,11 +100,10 @@ record OldWorkerClient(MasterSocket master) {
     }
 
     void shut(long pid, List<Session> sessions) throws IOException {
-        for (int from = 0; from < sessions.size(); from += BATCH) {
-            List<String> commands = new ArrayList<>();
-            sessions.subList(from, Math.min(from + BATCH, sessions.size()))
-                    .forEach(session -> commands.add("shutdown session " + session.id()));
-            master.ask(pid, commands);
+        Stream<String> commands = sessions.stream().map(session -> "shutdown session " + session.id());
+        for (List<String> batch :
+                commands.gather(Gatherers.windowFixed(Session.BATCH)).toList()) {
+            master.ask(pid, batch);
         }
     }
 }

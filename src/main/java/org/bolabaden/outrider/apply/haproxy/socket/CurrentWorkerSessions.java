@@ -9,9 +9,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 
 /** The HAProxy worker that takes new sessions. Its counts include the sessions that are still connecting. */
 public record CurrentWorkerSessions(RuntimeSocket socket) {
+
+    // The details of a session whose client's side has no subscription for reading, the same in HAProxy 2.6 to 3.4.
+    private static final Pattern UNHEARD = Pattern.compile("(?m)^(0x\\w+): .*\\n(?:  .*\\n){0,40}?  scf=.* sub=[02]");
+
     /**
      * The sessions that were found and shut.
      *
@@ -74,5 +82,25 @@ public record CurrentWorkerSessions(RuntimeSocket socket) {
             }
         }
         return sessions;
+    }
+
+    /**
+     * Shuts the sessions that wait for a primary and whose clients HAProxy no longer reads, as behind a full buffer. It
+     * would not see that such a client has given up, and would deliver its writes.
+     */
+    public void cutUnheard(String backend) throws IOException {
+        Stream<String> waiting = Session.parseConnecting(socket.request("show sess")).stream()
+                .filter(session -> session.server().backend().equals(backend))
+                .map(session -> "show sess " + session.id());
+        for (List<String> batch :
+                waiting.gather(Gatherers.windowFixed(Session.BATCH)).toList()) {
+            String cuts = UNHEARD.matcher(socket.request(String.join(";", batch)))
+                    .results()
+                    .map(session -> "shutdown session " + session.group(1))
+                    .collect(Collectors.joining(";"));
+            if (!cuts.isEmpty()) {
+                socket.request(cuts);
+            }
+        }
     }
 }

@@ -12,6 +12,10 @@ import java.util.stream.Stream;
  * @param id HAProxy's id of the session, a memory address that a later session may reuse
  */
 public record Session(String id, ServerRef server) {
+
+    /** The number of sessions that one line names. Shutting them takes some 30 ms in each HAProxy version. */
+    public static final int BATCH = 200;
+
     // The "closed" state of a session's server side, the same in HAProxy 2.6, 3.0 and 3.2. Version 3.0.11 keeps a
     // session that was cut while connecting in this state for good.
     private static final String CLOSED = "10";
@@ -33,6 +37,10 @@ public record Session(String id, ServerRef server) {
      */
     static List<Session> parseHungUp(String response) {
         return ofLines(response.lines().filter(Session::isHungUp));
+    }
+
+    static List<Session> parseConnecting(String response) {
+        return ofLines(response.lines().filter(line -> !line.contains(" scb=[8,")));
     }
 
     private static List<Session> ofLines(Stream<String> lines) {

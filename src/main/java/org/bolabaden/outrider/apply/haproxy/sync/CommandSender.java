@@ -18,6 +18,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.apply.haproxy.socket.UnreadableReplyException;
+import org.bolabaden.outrider.plan.ServerPlan.Admin;
 
 /**
  * Sends commands, and keeps what HAProxy's replies tell and no reading shows, such as a static algorithm. Confined to
@@ -125,6 +126,11 @@ final class CommandSender {
     }
 
     private void exchange(List<RuntimeApiCommand> todo, ActualState last) throws IOException {
+        for (RuntimeApiCommand command : todo) {
+            if (endsAWait(command, last)) {
+                new CurrentWorkerSessions(socket).cutUnheard(command.server().backend());
+            }
+        }
         int refused = 0;
         Set<ServerRef> absent = new HashSet<>();
         List<RuntimeApiCommand> additions =
@@ -136,6 +142,11 @@ final class CommandSender {
         List<RuntimeApiCommand> rest = this.additions.sparing(absent, present);
         refused += takeReplies(rest, socket.send(rest), absent, last);
         listener.commands(additions.size() + rest.size() - refused, refused);
+    }
+
+    private static boolean endsAWait(RuntimeApiCommand command, ActualState last) {
+        return command.equals(new RuntimeApiCommand.SetState(command.server(), Admin.READY))
+                && last.serverStats().containsKey(new ServerRef(command.server().backend(), ServerRef.WAITING));
     }
 
     private int takeReplies(

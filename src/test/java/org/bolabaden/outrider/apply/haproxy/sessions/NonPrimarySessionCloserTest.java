@@ -3,6 +3,8 @@ package org.bolabaden.outrider.apply.haproxy.sessions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.bolabaden.outrider.apply.haproxy.sync.DrivenHaproxy.eventually;
 
+import java.net.InetAddress;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +19,7 @@ import org.bolabaden.outrider.apply.haproxy.TcpClient;
 import org.bolabaden.outrider.apply.haproxy.TcpServer;
 import org.bolabaden.outrider.apply.haproxy.socket.CurrentWorkerSessions;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
+import org.bolabaden.outrider.apply.haproxy.socket.Session;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
@@ -374,5 +377,38 @@ class NonPrimarySessionCloserTest {
                         .get(new ServerRef(REDIS, server))
                         .sessions())
                 .isEqualTo(count));
+    }
+
+    @EachHaproxy
+    void aNewPrimaryGetsTheWritesOfWaitingClientsAndNoneOfThoseWhoGaveUp(HaproxyVersion version) throws Exception {
+        TcpServer a = open.add(TcpServer.echo());
+        HaproxyProcess haproxy = open.add(HaproxyProcess.of(version)
+                .asRendered()
+                .frontend("in", REDIS)
+                .backend(
+                        REDIS,
+                        "timeout connect 250ms",
+                        "retries 40",
+                        "option redispatch 1",
+                        "option abortonclose",
+                        "server " + ServerRef.WAITING + " 127.0.0.1:1 backup no-check",
+                        "server a:1 127.0.0.1:" + a.port() + " disabled")
+                .start());
+        for (int bytes : List.of(15_360, 60_000)) {
+            try (Socket gaveUp = new Socket(InetAddress.getLoopbackAddress(), haproxy.port("in"))) {
+                gaveUp.getOutputStream().write(new byte[bytes]);
+            }
+        }
+        TcpClient waiting = open.add(new TcpClient(haproxy.port("in")));
+        eventually(() -> assertThat(Session.parse(haproxy.runtime().request("show sess")))
+                .hasSize(3));
+
+        new CurrentWorkerSessions(haproxy.runtime()).cutUnheard(REDIS);
+        haproxy.runtime().request("set server " + REDIS + "/a:1 state ready");
+
+        assertThat(waiting.answered("kept")).isTrue();
+        eventually(() -> assertThat(Session.parse(haproxy.runtime().request("show sess")))
+                .hasSize(1));
+        assertThat(a.received()).isEqualTo("kept");
     }
 }
