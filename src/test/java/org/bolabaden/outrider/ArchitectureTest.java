@@ -39,7 +39,7 @@ import org.bolabaden.outrider.report.overview.NodeState;
 import org.bolabaden.outrider.report.overview.Overview;
 import org.bolabaden.outrider.report.overview.RequestPathTracer;
 import org.bolabaden.outrider.sidecar.Feature;
-import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
+import org.bolabaden.outrider.support.events.DiagnosticsProvider;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
@@ -83,7 +83,7 @@ class ArchitectureTest {
             "java.lang.(Thread|Process|Runtime[.])",
             "java.(util|security|lang)[A-Za-z.]*[Rr]andom",
             "io.vertx",
-            ROOT + "support.observe.EventSink");
+            ROOT + "support.events.EventSink");
 
     @Test
     void aGroupImportsOnlyTheGroupsBeforeIt() {
@@ -281,7 +281,7 @@ class ArchitectureTest {
         ArchRuleDefinition.noClasses()
                 .that()
                 .resideInAnyPackage(
-                        ROOT + "support.cause",
+                        ROOT + "support.events",
                         ROOT + "health.verdicts..",
                         ROOT + "fleet.ownership..",
                         ROOT + "fleet.holders..",

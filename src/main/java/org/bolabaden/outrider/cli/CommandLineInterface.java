@@ -11,7 +11,7 @@ import org.bolabaden.outrider.cli.terminal.AnsiInjectionGuard;
 import org.bolabaden.outrider.cli.terminal.SanitizedCommandOutput;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.support.observe.LibraryLogEventBridge;
+import org.bolabaden.outrider.support.events.LibraryLogEventBridge;
 import picocli.CommandLine;
 
 /** Runs the command that the arguments name, and turns every failure into one line and an exit code. */

@@ -18,8 +18,8 @@ import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.BackendVerdictChange;
 import org.bolabaden.outrider.health.verdicts.HealthEvents;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.EventSink;
 
 /** Reports what becomes of backends and services as events: at their usual level, or muted with the reason. */
 public final class HealthEventReporter implements Stage {

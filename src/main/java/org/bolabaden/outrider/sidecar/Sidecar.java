@@ -17,8 +17,8 @@ import org.bolabaden.outrider.plan.LatestPlan;
 import org.bolabaden.outrider.plan.PlannerThread;
 import org.bolabaden.outrider.report.api.ApiHttpServer;
 import org.bolabaden.outrider.report.api.agentcheck.AgentCheckServer;
-import org.bolabaden.outrider.support.observe.EventLog;
-import org.bolabaden.outrider.support.observe.LibraryLogEventBridge;
+import org.bolabaden.outrider.support.events.EventLog;
+import org.bolabaden.outrider.support.events.LibraryLogEventBridge;
 import org.bolabaden.outrider.support.observe.ThreadHealth;
 import org.bolabaden.outrider.support.systemd.SdNotifySender;
 

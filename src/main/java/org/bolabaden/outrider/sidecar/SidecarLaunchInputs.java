@@ -8,7 +8,7 @@ import org.bolabaden.outrider.config.registry.load.LoadedRegistry;
 import org.bolabaden.outrider.config.registry.settings.DistributionSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.support.observe.RecordedEvent;
+import org.bolabaden.outrider.support.events.RecordedEvent;
 import org.bolabaden.outrider.support.process.ReloadSignalHandler;
 import org.jspecify.annotations.Nullable;
 

@@ -5,7 +5,7 @@ import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.time.Clock;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.support.observe.EventLog;
+import org.bolabaden.outrider.support.events.EventLog;
 
 /**
  * What most stages are made with.

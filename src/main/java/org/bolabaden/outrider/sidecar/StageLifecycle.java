@@ -16,10 +16,10 @@ import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
 import org.bolabaden.outrider.operate.ProxyFiles;
 import org.bolabaden.outrider.plan.PlannerThread;
 import org.bolabaden.outrider.plan.Routing;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.EventLog;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.DiagnosticsProvider;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.EventLog;
 import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
 
 /** Starts and stops the stages in order, and gives them each new configuration. Thread-safe. */

@@ -29,7 +29,7 @@ import org.bolabaden.outrider.report.overview.Overview;
 import org.bolabaden.outrider.report.overview.OverviewInput;
 import org.bolabaden.outrider.report.overview.PathObservation;
 import org.bolabaden.outrider.report.overview.ServiceHostNameIndex;
-import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.events.Cause;
 
 /** Gathers a node's state at the end of a case, and prints the product's overview on it. */
 record CaseOverview(CaseNode node, Collection<CaseNode> fleet, CaseFacts facts, Instant now) {

@@ -30,8 +30,8 @@ import org.bolabaden.outrider.health.verdicts.HealthTracker.Settings;
 import org.bolabaden.outrider.health.verdicts.NobodyElsewhere;
 import org.bolabaden.outrider.health.verdicts.ReducedCheckFrequencyPolicy;
 import org.bolabaden.outrider.health.verdicts.RiseFallThresholds;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.Event.Level;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.Event.Level;
 import org.junit.jupiter.api.Test;
 
 class HealthEventReporterTest {

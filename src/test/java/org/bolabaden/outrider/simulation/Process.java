@@ -20,7 +20,7 @@ import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.simulation.disk.DiskSystem;
 import org.bolabaden.outrider.simulation.disk.ProcessEnded;
-import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.events.Event;
 
 /** One life of a node's sidecar: all that reaches the world from it passes here, and nothing does once it has ended. */
 final class Process implements SimulatedMachine {

@@ -15,9 +15,9 @@ import org.bolabaden.outrider.apply.haproxy.sync.SimulatedDriver;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.health.sentinel.decision.SimulatedSentinels;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.EventJson;
-import org.bolabaden.outrider.support.observe.RecordedEvent;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.EventJson;
+import org.bolabaden.outrider.support.events.RecordedEvent;
 
 /**
  * The seven rules that are never broken, looked at after every step. What is the same as after the last step is passed

@@ -13,7 +13,7 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
-import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.events.EventSink;
 
 /** What a sidecar's process has of the world around it. After its end nothing of this works any more. */
 public interface SimulatedMachine extends EventSink {

@@ -18,8 +18,8 @@ import org.bolabaden.outrider.health.verdicts.ReachabilityCheck;
 import org.bolabaden.outrider.health.verdicts.ReachabilityEvidence;
 import org.bolabaden.outrider.health.verdicts.ReachabilityTargets;
 import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
+import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.names.Endpoint;
-import org.bolabaden.outrider.support.observe.Event;
 
 /**
  * The checks of a simulated sidecar, by the pace that the health tracker gives, and the eyes of its isolation guard.

@@ -58,7 +58,7 @@ import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanToApply;
 import org.bolabaden.outrider.plan.Planner;
 import org.bolabaden.outrider.simulation.SimulatedMachine.PlantedBug;
-import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.process.ProcessRunner;
 
 /**

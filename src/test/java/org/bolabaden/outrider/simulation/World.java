@@ -12,7 +12,7 @@ import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.sentinel.decision.SimulatedSentinels;
 import org.bolabaden.outrider.simulation.SimulatedMachine.PlantedBug;
 import org.bolabaden.outrider.simulation.disk.Disk;
-import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.events.Event;
 
 /**
  * Everything that one schedule is about. Hosts are numbered: the nodes, two hosts without a sidecar, the world outside.

@@ -15,13 +15,13 @@ import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
 import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.bolabaden.outrider.fleet.certificates.NodeCertificateInventory;
 import org.bolabaden.outrider.fleet.certificates.UnusableCertificateException;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.EventSink;
 import org.bolabaden.outrider.support.files.AtomicFile;
 import org.bolabaden.outrider.support.files.DirectoryListing;
 import org.bolabaden.outrider.support.files.DurableDirectory;
 import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
 import org.bolabaden.outrider.support.files.FileErrorMessages;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.EventSink;
 
 /**
  * This node's one certificate for each set of names, in memory and in the state directory. The class is thread-safe.

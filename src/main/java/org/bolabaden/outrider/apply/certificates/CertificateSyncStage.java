@@ -19,10 +19,10 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.certificates.NodeCertificateInventory;
 import org.bolabaden.outrider.fleet.certificates.PeerCertificateSource;
 import org.bolabaden.outrider.fleet.certificates.PeerCertificateStatus;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.DiagnosticsProvider;
+import org.bolabaden.outrider.support.events.EventSink;
 import org.bolabaden.outrider.support.files.FileErrorMessages;
-import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
 
 /**

@@ -25,13 +25,13 @@ import org.bolabaden.outrider.fleet.traefik.OutriderOwnedRouterFile;
 import org.bolabaden.outrider.fleet.traefik.OutriderOwnedRouters;
 import org.bolabaden.outrider.fleet.traefik.PlannedProxyFiles;
 import org.bolabaden.outrider.fleet.traefik.RouterWriter;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.CauseKind;
-import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.CauseKind;
+import org.bolabaden.outrider.support.events.DiagnosticsProvider;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.EventSink;
 import org.bolabaden.outrider.support.files.AtomicFile;
 import org.bolabaden.outrider.support.files.FileErrorMessages;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.MemoizedResult;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
 

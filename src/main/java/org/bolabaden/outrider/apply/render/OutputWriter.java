@@ -12,10 +12,10 @@ import org.bolabaden.outrider.apply.render.store.OutputStateStore;
 import org.bolabaden.outrider.apply.render.store.OutputText;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
+import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.files.AtomicFile;
 import org.bolabaden.outrider.support.files.FileContent;
 import org.bolabaden.outrider.support.files.StagingDirectory;
-import org.bolabaden.outrider.support.observe.Event;
 
 /**
  * Replaces output files, and undoes a replacement. Content that Outrider did not write is saved in the history first.

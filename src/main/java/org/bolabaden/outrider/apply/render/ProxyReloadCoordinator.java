@@ -15,7 +15,7 @@ import org.bolabaden.outrider.apply.render.store.OutputText;
 import org.bolabaden.outrider.apply.render.text.ErrorText;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
-import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.events.Event;
 
 /**
  * Reloads the proxies after their files were written, running each reload once however many files it covers. If a proxy

@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.text.Diffs;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
-import org.bolabaden.outrider.support.cause.ClosedByDefault;
+import org.bolabaden.outrider.support.events.ClosedByDefault;
 
 /**
  * The text that an output would get if it were written now.

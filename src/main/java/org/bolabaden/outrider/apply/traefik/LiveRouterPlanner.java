@@ -38,12 +38,12 @@ import org.bolabaden.outrider.fleet.traefik.DynamicConfigFileReader;
 import org.bolabaden.outrider.fleet.traefik.TraefikApi;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.fleet.traefik.TraefikSnapshot;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.ClosedByDefault;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.ClosedByDefault;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.EventSink;
+import org.bolabaden.outrider.support.events.FaultTracker;
 import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.EventSink;
-import org.bolabaden.outrider.support.observe.FaultTracker;
 import org.bolabaden.outrider.support.time.Deadline;
 import org.jspecify.annotations.Nullable;
 

@@ -10,8 +10,8 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.peers.ProtectedSites;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
-import org.bolabaden.outrider.support.cause.ClosedByDefault;
-import org.bolabaden.outrider.support.cause.Condition;
+import org.bolabaden.outrider.support.events.ClosedByDefault;
+import org.bolabaden.outrider.support.events.Condition;
 import org.bolabaden.outrider.support.observe.TraefikRuleRedactor;
 
 /** The sites that this node would serve round the access control of another node's Traefik. Pure. */

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.bolabaden.outrider.cli.client.SidecarClient;
-import org.bolabaden.outrider.support.observe.EventLog;
+import org.bolabaden.outrider.support.events.EventLog;
 
 /**
  * Delivers each event of a sidecar once. Events come from the sidecar's list of the last thousand and from its live

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.cli.text.StatusTable;
 import org.bolabaden.outrider.report.api.json.ServiceJson.Backend;
 import org.bolabaden.outrider.report.api.json.ServiceJson.Service;
 import org.bolabaden.outrider.report.api.json.StatusJson;
-import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.events.Cause;
 
 /**
  * The output of {@code outrider status} without options: the overview, what is wrong, and one line for all services

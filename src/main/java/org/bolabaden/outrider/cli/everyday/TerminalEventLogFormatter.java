@@ -9,9 +9,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.RecordedEvent;
 import org.bolabaden.outrider.support.names.Endpoint;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.RecordedEvent;
 
 /**
  * The log of {@code outrider run} for a person at a terminal.

@@ -20,9 +20,9 @@ import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 import org.bolabaden.outrider.fleet.routing.saved.RoutingStateStore;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.health.sentinel.decision.PrimaryStateFile;
+import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.json.JsonRecord;
-import org.bolabaden.outrider.support.observe.Event;
 
 /**
  * What a node runs, according to the files of its sidecar, which may be of the last release.

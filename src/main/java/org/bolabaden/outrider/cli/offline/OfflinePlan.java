@@ -21,7 +21,7 @@ import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.features.outputs.OutputUpdaterFactory;
 import org.bolabaden.outrider.fleet.peers.RoutingFromSavedState;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.events.EventSink;
 
 /**
  * The current plan and its output files, computed by a command itself from the configuration.

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.cli.reference;
 
 import org.bolabaden.outrider.cli.command.BaseCommand;
 import org.bolabaden.outrider.config.registry.load.SchemaPrinter;
-import org.bolabaden.outrider.support.observe.EventSchema;
+import org.bolabaden.outrider.support.events.EventSchema;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

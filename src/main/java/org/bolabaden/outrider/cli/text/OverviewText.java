@@ -9,9 +9,9 @@ import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.report.api.json.OverviewJson;
 import org.bolabaden.outrider.report.history.Incident;
 import org.bolabaden.outrider.report.history.Uptime;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.CauseKind;
-import org.bolabaden.outrider.support.cause.Condition;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.CauseKind;
+import org.bolabaden.outrider.support.events.Condition;
 
 /** Prints the overview and its causes as text. */
 public final class OverviewText {

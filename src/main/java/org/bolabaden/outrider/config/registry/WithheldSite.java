@@ -1,6 +1,6 @@
 package org.bolabaden.outrider.config.registry;
 
-import org.bolabaden.outrider.support.cause.ClosedByDefault;
+import org.bolabaden.outrider.support.events.ClosedByDefault;
 
 /**
  * Why this node leaves out a site's copies on other nodes. The proxies keep the site's routers even if no copy is left,

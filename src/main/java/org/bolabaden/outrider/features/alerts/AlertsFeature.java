@@ -26,11 +26,11 @@ import org.bolabaden.outrider.sidecar.BackgroundVertxProducer;
 import org.bolabaden.outrider.sidecar.CoreListener;
 import org.bolabaden.outrider.sidecar.Feature;
 import org.bolabaden.outrider.sidecar.SidecarLaunchInputs;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.DiagnosticsProvider;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.EventLog;
 import org.bolabaden.outrider.support.observe.DynamicLabelMeters;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.EventLog;
 import org.bolabaden.outrider.support.observe.ReportSection;
 import org.bolabaden.outrider.support.observe.ScrapedSeries;
 

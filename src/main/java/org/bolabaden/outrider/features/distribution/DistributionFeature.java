@@ -22,7 +22,7 @@ import org.bolabaden.outrider.sidecar.Feature;
 import org.bolabaden.outrider.sidecar.SidecarLaunchInputs;
 import org.bolabaden.outrider.sidecar.StageContext;
 import org.bolabaden.outrider.sidecar.StageLifecycle;
-import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.events.CauseKind;
 import org.bolabaden.outrider.support.observe.DynamicLabelMeters;
 import org.bolabaden.outrider.support.observe.ReportSection;
 import org.bolabaden.outrider.support.observe.ScrapedSeries;

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.report.api.json.DnsJson;
 import org.bolabaden.outrider.report.api.json.StatusDetails;
 import org.bolabaden.outrider.report.stages.Findings;
 import org.bolabaden.outrider.sidecar.Feature;
-import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.events.CauseKind;
 import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
 
 /** Publishes this node's address in DNS while it serves, and withdraws the addresses of nodes that do not. */

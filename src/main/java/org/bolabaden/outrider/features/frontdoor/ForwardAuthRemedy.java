@@ -3,8 +3,8 @@ package org.bolabaden.outrider.features.frontdoor;
 import java.util.Optional;
 import org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop;
 import org.bolabaden.outrider.report.overview.PathObservation;
-import org.bolabaden.outrider.support.cause.RequestPathStepFault;
-import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
+import org.bolabaden.outrider.support.events.RequestPathStepFault;
+import org.bolabaden.outrider.support.events.SiteRequestPathFault;
 
 /**
  * Gives a request that Traefik answers with 500 the remedy for an auth server that is named by its container. Without

@@ -11,9 +11,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.certificates.CertificateOrderService.Failure;
 import org.bolabaden.outrider.apply.certificates.CertificateOrderService.Order;
-import org.bolabaden.outrider.support.cause.RequestPathStep;
-import org.bolabaden.outrider.support.cause.RequestPathStepFault;
-import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
+import org.bolabaden.outrider.support.events.RequestPathStep;
+import org.bolabaden.outrider.support.events.RequestPathStepFault;
+import org.bolabaden.outrider.support.events.SiteRequestPathFault;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**

@@ -4,7 +4,7 @@ import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.report.overview.StepResult;
-import org.bolabaden.outrider.support.cause.RequestPathStep;
+import org.bolabaden.outrider.support.events.RequestPathStep;
 
 /**
  * The steps that a client of one name takes at this node, as JSON. This is public API: change it only on purpose.

@@ -21,9 +21,9 @@ import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.report.overview.CheckFailureClassifier;
-import org.bolabaden.outrider.support.cause.RequestPathStep;
-import org.bolabaden.outrider.support.cause.RequestPathStepFault;
-import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
+import org.bolabaden.outrider.support.events.RequestPathStep;
+import org.bolabaden.outrider.support.events.RequestPathStepFault;
+import org.bolabaden.outrider.support.events.SiteRequestPathFault;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
 

@@ -43,9 +43,9 @@ import org.bolabaden.outrider.report.overview.OverviewInput;
 import org.bolabaden.outrider.report.overview.PathObservation;
 import org.bolabaden.outrider.report.overview.ServiceHostNameIndex;
 import org.bolabaden.outrider.report.stages.Findings;
-import org.bolabaden.outrider.support.cause.RequestPathStep;
-import org.bolabaden.outrider.support.cause.RequestPathStepFault;
-import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
+import org.bolabaden.outrider.support.events.RequestPathStep;
+import org.bolabaden.outrider.support.events.RequestPathStepFault;
+import org.bolabaden.outrider.support.events.SiteRequestPathFault;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.report.otlp.BackgroundOtlpExporter;
 import org.bolabaden.outrider.sidecar.CoreListener;
 import org.bolabaden.outrider.sidecar.Feature;
 import org.bolabaden.outrider.sidecar.SidecarLaunchInputs;
-import org.bolabaden.outrider.support.observe.EventLog;
+import org.bolabaden.outrider.support.events.EventLog;
 import org.bolabaden.outrider.support.observe.ScrapedSeries;
 import org.bolabaden.outrider.support.observe.SharedPrometheusRegistry;
 import org.bolabaden.outrider.support.observe.SidecarStart;

@@ -4,8 +4,8 @@ import jakarta.inject.Singleton;
 import org.bolabaden.outrider.apply.render.check.MissingExecutableCheck;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.EventLog;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.EventLog;
 
 /** Warns at the start of each program that a template needs, and that is not installed. */
 @Singleton

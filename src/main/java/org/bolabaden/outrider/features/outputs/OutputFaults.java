@@ -8,8 +8,8 @@ import java.util.function.Supplier;
 import org.bolabaden.outrider.apply.render.OutputStatus;
 import org.bolabaden.outrider.fleet.traefik.ApiHealth;
 import org.bolabaden.outrider.report.overview.NotReadyDiagnostics;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.CauseKind;
 
 /**
  * Says why an output is not in force, or why Traefik's routers are not read, with the step that fixes just that.

@@ -32,8 +32,8 @@ import org.bolabaden.outrider.apply.traefik.LiveRouterPlanner;
 import org.bolabaden.outrider.apply.traefik.check.DynamicConfigurationCheck;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.EventSink;
 import org.bolabaden.outrider.support.process.ProcessRunner;
 
 /** Sets up the {@link OutputUpdater} with the same checks for the sidecar and for commands. */

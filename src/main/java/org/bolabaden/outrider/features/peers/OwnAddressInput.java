@@ -10,7 +10,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.peers.PeerReportTracker;
 import org.bolabaden.outrider.report.frontdoor.FrontDoorStage;
 import org.bolabaden.outrider.report.overview.LatestOverview;
-import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.events.Cause;
 import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.names.HostResolver;
 

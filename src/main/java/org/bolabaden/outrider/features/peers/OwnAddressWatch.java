@@ -11,10 +11,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.Stage;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.CauseKind;
-import org.bolabaden.outrider.support.cause.Condition;
-import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.CauseKind;
+import org.bolabaden.outrider.support.events.Condition;
+import org.bolabaden.outrider.support.events.DiagnosticsProvider;
 
 /**
  * Notices that this node has lost the address that services.yaml gives it, as when its VPN stops. It reads the

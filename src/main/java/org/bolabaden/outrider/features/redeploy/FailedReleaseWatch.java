@@ -19,8 +19,8 @@ import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.plan.PlannerThread;
 import org.bolabaden.outrider.report.frontdoor.FrontDoorStage;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.EventLog;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.EventLog;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
 
 /**

@@ -11,8 +11,8 @@ import org.bolabaden.outrider.fleet.docker.ContainerUpdatePhase;
 import org.bolabaden.outrider.report.overview.Overview;
 import org.bolabaden.outrider.report.overview.PathObservation;
 import org.bolabaden.outrider.report.overview.RedeployAlertSuppression;
-import org.bolabaden.outrider.support.cause.CauseKind;
-import org.bolabaden.outrider.support.cause.Condition;
+import org.bolabaden.outrider.support.events.CauseKind;
+import org.bolabaden.outrider.support.events.Condition;
 
 /**
  * Times the updates that the nodes announce, by this node's own clock. An update excuses a name for

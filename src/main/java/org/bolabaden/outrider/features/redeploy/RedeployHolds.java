@@ -30,8 +30,8 @@ import org.bolabaden.outrider.health.drain.ReleasePace;
 import org.bolabaden.outrider.health.drain.SiteHold;
 import org.bolabaden.outrider.health.drain.SiteHolds;
 import org.bolabaden.outrider.operate.OperatorCommandExecutor;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.EventLog;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.EventLog;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.report.overview.NodeState;
 import org.bolabaden.outrider.report.overview.Overview;
 import org.bolabaden.outrider.report.overview.OverviewAmendment;
 import org.bolabaden.outrider.report.overview.RedeployAlertSuppression;
-import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.events.CauseKind;
 
 /** Keeps a site whose containers are being replaced from counting as down. */
 @Singleton

@@ -27,7 +27,7 @@ import org.bolabaden.outrider.report.overview.StartingContainerDiagnostics;
 import org.bolabaden.outrider.report.stages.Findings;
 import org.bolabaden.outrider.sidecar.CheckFilter;
 import org.bolabaden.outrider.sidecar.Feature;
-import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.events.Cause;
 
 /** Spares checks that tell nothing new: those of discovered containers, and those that other nodes make. */
 @Singleton

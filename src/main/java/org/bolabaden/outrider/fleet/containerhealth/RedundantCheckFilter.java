@@ -36,7 +36,7 @@ import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
-import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
+import org.bolabaden.outrider.support.events.SiteRequestPathFault;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.jspecify.annotations.Nullable;
 

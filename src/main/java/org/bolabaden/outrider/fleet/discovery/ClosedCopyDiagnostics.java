@@ -8,10 +8,10 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.services.FleetWideRoute;
 import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
 import org.bolabaden.outrider.fleet.ownership.RouteClaim;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.CauseKind;
-import org.bolabaden.outrider.support.cause.Condition;
-import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.CauseKind;
+import org.bolabaden.outrider.support.events.Condition;
+import org.bolabaden.outrider.support.events.Event;
 
 /** Reports the copies and the entry point that are closed because another node's has stricter access control. Pure. */
 record ClosedCopyDiagnostics(ConfigWithDiscoveredServices discovered) {

@@ -34,11 +34,11 @@ import org.bolabaden.outrider.fleet.discovery.services.RefusedPeerRoute;
 import org.bolabaden.outrider.fleet.discovery.services.RejectedHostClaimHandler;
 import org.bolabaden.outrider.fleet.discovery.services.RouteEvents;
 import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.CauseKind;
-import org.bolabaden.outrider.support.cause.Condition;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.CauseKind;
+import org.bolabaden.outrider.support.events.Condition;
+import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.names.ClaimedHost;
-import org.bolabaden.outrider.support.observe.Event;
 
 /**
  * The running configuration, the inputs from which discovery made it, and what follows for the checks. Immutable and

@@ -15,8 +15,8 @@ import org.bolabaden.outrider.fleet.discovery.routes.EntryPointSummary;
 import org.bolabaden.outrider.fleet.discovery.routes.EntryPointSummary.Port;
 import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredServicesMergeResult;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.CauseKind;
 import org.bolabaden.outrider.support.observe.NameListFormatter;
 
 /**

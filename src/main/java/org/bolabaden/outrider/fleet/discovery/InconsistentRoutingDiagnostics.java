@@ -13,8 +13,8 @@ import org.bolabaden.outrider.fleet.discovery.services.AccessControlMismatch;
 import org.bolabaden.outrider.fleet.discovery.services.FleetWideRoute;
 import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
 import org.bolabaden.outrider.fleet.ownership.RouteClaim;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.CauseKind;
 
 /**
  * Finds the names whose clients reach different containers depending on the node, against what labels or services.yaml

@@ -7,9 +7,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.fleet.discovery.routes.LocalOnlyRouter;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.CauseKind;
-import org.bolabaden.outrider.support.cause.Condition;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.CauseKind;
+import org.bolabaden.outrider.support.events.Condition;
 import org.bolabaden.outrider.support.observe.NameListFormatter;
 import org.bolabaden.outrider.support.observe.PrintableText;
 

@@ -16,8 +16,8 @@ import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRoute;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.discovery.routes.WildcardRouter;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.CauseKind;
 
 /** Finds the shared hosts that do not have one set of TLS options at all nodes. Pure. */
 record TlsOptionsMismatchDiagnostics(NodeName self, Map<NodeName, NodeRoutes> routesByNode, Instant now) {

@@ -11,9 +11,9 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
-import org.bolabaden.outrider.support.cause.RequestPathStep;
-import org.bolabaden.outrider.support.cause.RequestPathStepFault;
-import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
+import org.bolabaden.outrider.support.events.RequestPathStep;
+import org.bolabaden.outrider.support.events.RequestPathStepFault;
+import org.bolabaden.outrider.support.events.SiteRequestPathFault;
 import org.bolabaden.outrider.support.names.HostName;
 
 /**

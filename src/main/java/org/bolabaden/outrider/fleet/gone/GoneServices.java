@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.CauseKind;
 
 /**
  * The names that containers have served, and that their nodes do not serve now. Immutable and pure.

@@ -10,7 +10,7 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.WithheldSite;
 import org.bolabaden.outrider.config.registry.load.warnings.PublicLine;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.support.cause.ClosedByDefault;
+import org.bolabaden.outrider.support.events.ClosedByDefault;
 import org.bolabaden.outrider.support.names.PrivateNames;
 
 /**

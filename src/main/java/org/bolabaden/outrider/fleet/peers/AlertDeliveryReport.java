@@ -2,7 +2,7 @@ package org.bolabaden.outrider.fleet.peers;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
 /**

@@ -3,8 +3,8 @@ package org.bolabaden.outrider.fleet.peers;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.List;
 import java.util.Optional;
+import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.json.SkipIfInvalidRecord;
-import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
 /** An {@link AlertDeliveryReport} as JSON. What cannot be read counts as not delivered. */

@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.CauseKind;
+import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.names.HostName;
-import org.bolabaden.outrider.support.observe.Event;
 
 /** The causes and events about who is in the fleet. Pure. */
 record MembershipDiagnostics(MemberList members, Peers peers, Instant now) {

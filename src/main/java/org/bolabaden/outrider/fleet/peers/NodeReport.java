@@ -23,7 +23,7 @@ import org.bolabaden.outrider.health.drain.LocalDrains;
 import org.bolabaden.outrider.health.drain.RemainingSessions;
 import org.bolabaden.outrider.health.verdicts.AllBackendsHealthSummary;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
-import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
+import org.bolabaden.outrider.support.events.SiteRequestPathFault;
 
 /**
  * What a node tells its peers about itself. Immutable.

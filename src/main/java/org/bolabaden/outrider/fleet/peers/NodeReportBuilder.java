@@ -20,7 +20,7 @@ import org.bolabaden.outrider.health.drain.DrainId;
 import org.bolabaden.outrider.health.drain.LocalDrains;
 import org.bolabaden.outrider.health.drain.RemainingSessions;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
-import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
+import org.bolabaden.outrider.support.events.SiteRequestPathFault;
 
 /** The parts of a {@link NodeReport} that a copy may change. */
 final class NodeReportBuilder {

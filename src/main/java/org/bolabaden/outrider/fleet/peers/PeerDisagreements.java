@@ -14,9 +14,9 @@ import java.util.TreeSet;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.CauseKind;
-import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.CauseKind;
+import org.bolabaden.outrider.support.events.Event;
 
 /**
  * Tracks in what this node and its peers disagree, and for how long. One node may see a backend down that the other

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.Drains;
-import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.events.Event;
 
 /** Makes the events for peers that went down or came up. Pure. */
 public final class PeerEvents {

@@ -31,10 +31,10 @@ import org.bolabaden.outrider.fleet.docker.services.PeerContainers;
 import org.bolabaden.outrider.fleet.gone.RouteClaimOutcome;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.fleet.routing.services.ServicesFromOutriderLabels;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.SiteRequestPathFault;
 import org.bolabaden.outrider.support.names.HostName;
-import org.bolabaden.outrider.support.observe.Event;
 
 /**
  * The details of a decision on a node with discovery: what its stage has to do, and what the operator is told.

@@ -38,7 +38,7 @@ import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.fleet.traefik.TraefikApi;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
-import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.events.EventSink;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /** The sources of the {@link FleetRoutingInput}. Each has its own thread, and only replaces its part. */

@@ -3,8 +3,8 @@ package org.bolabaden.outrider.fleet.routing;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.CauseKind;
 
 /** Warns of a fleet with more containers than docs/limits.md allows. Outrider serves them all the same. Pure. */
 final class FleetSizeLimit {

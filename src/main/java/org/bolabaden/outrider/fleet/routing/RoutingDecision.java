@@ -18,7 +18,7 @@ import org.bolabaden.outrider.fleet.ownership.FleetExposure;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.fleet.routing.services.PrivateSiteCauses;
 import org.bolabaden.outrider.plan.Planner;
-import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.events.Cause;
 
 /**
  * One decision of {@link FleetRoutingCalculator}: who serves each name, and what this node has to write, tell and keep

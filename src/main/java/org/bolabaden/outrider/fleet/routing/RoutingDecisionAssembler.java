@@ -45,7 +45,7 @@ import org.bolabaden.outrider.fleet.routing.services.ServicesFromOutriderLabels;
 import org.bolabaden.outrider.fleet.traefik.PlannedProxyFiles;
 import org.bolabaden.outrider.fleet.traefik.UserDynamicFile;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
-import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
+import org.bolabaden.outrider.support.events.SiteRequestPathFault;
 
 /**
  * The last steps of a decision, which choose nothing. They put what {@link FleetRoutingCalculator} has decided into the

@@ -14,9 +14,9 @@ import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughName;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
 import org.bolabaden.outrider.fleet.holders.HolderOutcome;
 import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.CauseKind;
-import org.bolabaden.outrider.support.cause.Condition;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.CauseKind;
+import org.bolabaden.outrider.support.events.Condition;
 
 /**
  * Tells of the {@code one-at-a-time} names with several copies whose connections this node cannot end when the turn

@@ -3,9 +3,9 @@ package org.bolabaden.outrider.fleet.traefik;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.EventSink;
-import org.bolabaden.outrider.support.observe.TrackedFault;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.EventSink;
+import org.bolabaden.outrider.support.events.TrackedFault;
 
 /**
  * Counts the polls of Traefik's API that failed, and reports when it fails and recovers. One thread reports; any thread

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.weights.PoolWeightAdjustments;
-import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.events.Event;
 
 /**
  * What outlier detection has found in clients' results, and asks of the next plan.

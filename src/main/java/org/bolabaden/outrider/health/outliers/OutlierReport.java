@@ -15,11 +15,11 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.outliers.OutlierState.Ejection;
 import org.bolabaden.outrider.health.outliers.OutlierState.Trial;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.CauseKind;
-import org.bolabaden.outrider.support.cause.Condition;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.FaultTracker.Changes;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.CauseKind;
+import org.bolabaden.outrider.support.events.Condition;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.FaultTracker.Changes;
 
 /** The results of outlier detection at one moment, and their form for plans, events and {@code status}. Pure. */
 record OutlierReport(

@@ -20,8 +20,8 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.weights.PoolBalancingConfig;
 import org.bolabaden.outrider.health.weights.PoolWeightAdjustments;
 import org.bolabaden.outrider.health.weights.WeightController;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.CauseKind;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
 import org.jspecify.annotations.Nullable;
 

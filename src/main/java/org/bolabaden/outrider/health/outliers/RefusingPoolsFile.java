@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.support.events.EventSink;
 import org.bolabaden.outrider.support.files.BackgroundWriter;
 import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
 import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.json.JsonRecord;
-import org.bolabaden.outrider.support.observe.EventSink;
 
 /**
  * Keeps the services whose servers refuse each other's load in the state directory, so that clients do not pay for a

@@ -21,9 +21,9 @@ import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
 import org.bolabaden.outrider.health.sentinel.replies.PrimaryInfo;
 import org.bolabaden.outrider.health.sentinel.sessions.OldPrimary;
 import org.bolabaden.outrider.health.sentinel.sessions.SentinelConnector;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.EventSink;
 import org.bolabaden.outrider.support.names.Endpoint;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.EventSink;
 
 /** Carries out the {@link Handover} of each service with Sentinels. Any thread may call it, and it never blocks. */
 final class Handovers {

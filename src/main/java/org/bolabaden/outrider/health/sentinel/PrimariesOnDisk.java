@@ -8,10 +8,10 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import org.bolabaden.outrider.health.sentinel.decision.PrimaryStateFile;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.EventSink;
 import org.bolabaden.outrider.support.files.BackgroundWriter;
 import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /** Keeps the decisions about the primaries across restarts. No caller waits for the disk after the start. */

@@ -10,8 +10,8 @@ import org.bolabaden.outrider.health.sentinel.decision.Failover.Kind;
 import org.bolabaden.outrider.health.sentinel.decision.FailoverHistory;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.sentinel.decision.PrimaryState;
+import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.names.Endpoint;
-import org.bolabaden.outrider.support.observe.Event;
 import org.jspecify.annotations.Nullable;
 
 /** Derives the events about a primary by comparing two states of one service. Pure. */

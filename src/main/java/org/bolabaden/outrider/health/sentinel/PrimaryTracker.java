@@ -29,8 +29,8 @@ import org.bolabaden.outrider.health.sentinel.decision.StaticPrimaryState;
 import org.bolabaden.outrider.health.sentinel.decision.TrackedService;
 import org.bolabaden.outrider.health.sentinel.risks.FailoverReadiness;
 import org.bolabaden.outrider.health.sentinel.sessions.SentinelConnector;
+import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.names.Endpoint;
-import org.bolabaden.outrider.support.observe.Event;
 import org.jspecify.annotations.Nullable;
 
 /** Holds one {@link PrimaryState} for each service that has a primary. Safe for use by several threads. */

@@ -11,9 +11,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.replies.PrimaryInfo;
 import org.bolabaden.outrider.health.sentinel.replies.RedisInfoReply;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.FaultTracker;
 import org.bolabaden.outrider.support.names.Endpoint;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.FaultTracker;
 
 /**
  * Warns of a primary without persistence, and reports each restart of a primary. A primary that is back before the

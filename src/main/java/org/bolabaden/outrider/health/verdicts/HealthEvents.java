@@ -6,8 +6,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.FaultTracker;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.FaultTracker;
 
 /**
  * Decides which changes of a verdict are events. A backend that is held down for flapping is reported once when its

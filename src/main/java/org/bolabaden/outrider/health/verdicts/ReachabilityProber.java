@@ -14,9 +14,9 @@ import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.health.probe.LocalNetwork;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.EventSink;
 import org.bolabaden.outrider.support.names.Endpoint;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.bolabaden.outrider.support.time.Deadline;
 

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.report.frontdoor;
 
 import org.bolabaden.outrider.health.outliers.SiteWideErrorRate;
 import org.bolabaden.outrider.report.overview.PathObservation;
-import org.bolabaden.outrider.support.cause.RequestPathStep;
+import org.bolabaden.outrider.support.events.RequestPathStep;
 
 /** Says what to do about a request that was not answered well. It guesses no cause. */
 final class FailedProbeRemedies {

@@ -9,11 +9,11 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.overview.PathObservation;
-import org.bolabaden.outrider.support.cause.RequestPathStep;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.EventSink;
+import org.bolabaden.outrider.support.events.FaultTracker;
+import org.bolabaden.outrider.support.events.RequestPathStep;
 import org.bolabaden.outrider.support.observe.DynamicLabelMeters;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.EventSink;
-import org.bolabaden.outrider.support.observe.FaultTracker;
 
 /**
  * Has the events and the gauge of the sites whose clients get errors under passing checks. One thread calls

@@ -9,7 +9,7 @@ import org.bolabaden.outrider.report.frontdoor.RequestPath.Trait;
 import org.bolabaden.outrider.report.overview.OverviewInput;
 import org.bolabaden.outrider.report.overview.PathObservation;
 import org.bolabaden.outrider.report.overview.PathObservation.Result;
-import org.bolabaden.outrider.support.cause.RequestPathStep;
+import org.bolabaden.outrider.support.events.RequestPathStep;
 import org.jspecify.annotations.Nullable;
 
 /**

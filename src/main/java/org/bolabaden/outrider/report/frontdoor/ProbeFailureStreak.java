@@ -3,7 +3,7 @@ package org.bolabaden.outrider.report.frontdoor;
 import java.time.Duration;
 import java.time.Instant;
 import org.bolabaden.outrider.report.overview.PathObservation;
-import org.bolabaden.outrider.support.cause.RequestPathStep;
+import org.bolabaden.outrider.support.events.RequestPathStep;
 import org.bolabaden.outrider.support.time.Backoff;
 
 /**

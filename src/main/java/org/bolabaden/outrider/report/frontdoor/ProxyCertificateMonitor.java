@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.report.frontdoor.TlsHandshakeProber.Target;
-import org.bolabaden.outrider.support.cause.RequestPathStepFault;
+import org.bolabaden.outrider.support.events.RequestPathStepFault;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**

@@ -7,8 +7,8 @@ import java.util.function.Predicate;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.report.frontdoor.TraefikRouterMatcher.Outcome;
-import org.bolabaden.outrider.support.cause.RequestPathStep;
-import org.bolabaden.outrider.support.cause.RequestPathStepFault;
+import org.bolabaden.outrider.support.events.RequestPathStep;
+import org.bolabaden.outrider.support.events.RequestPathStepFault;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
 /**

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.fleet.traefik.model.HostToRegexpRewriter;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
 import org.bolabaden.outrider.report.frontdoor.TraefikRouterMatcher.Outcome;
-import org.bolabaden.outrider.support.cause.RequestPathStepFault;
+import org.bolabaden.outrider.support.events.RequestPathStepFault;
 import org.bolabaden.outrider.support.files.FileContent;
 import org.bolabaden.outrider.support.time.Deadline;
 import org.jspecify.annotations.Nullable;

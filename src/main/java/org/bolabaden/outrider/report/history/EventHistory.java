@@ -8,9 +8,9 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.support.observe.EventJson;
-import org.bolabaden.outrider.support.observe.EventLog;
-import org.bolabaden.outrider.support.observe.RecordedEvent;
+import org.bolabaden.outrider.support.events.EventJson;
+import org.bolabaden.outrider.support.events.EventLog;
+import org.bolabaden.outrider.support.events.RecordedEvent;
 import org.bolabaden.outrider.support.observe.TraefikRuleRedactor;
 import org.jspecify.annotations.Nullable;
 

@@ -25,17 +25,17 @@ import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.report.overview.Overview;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.Condition;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.Condition;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.EventJson;
+import org.bolabaden.outrider.support.events.EventLog;
+import org.bolabaden.outrider.support.events.TrackedFault;
 import org.bolabaden.outrider.support.files.AtomicFile;
 import org.bolabaden.outrider.support.files.DurableDirectory;
 import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
 import org.bolabaden.outrider.support.json.JsonRecordCodec;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.EventJson;
-import org.bolabaden.outrider.support.observe.EventLog;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
-import org.bolabaden.outrider.support.observe.TrackedFault;
 import org.bolabaden.outrider.support.observe.Traffic;
 
 /**

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.ToIntFunction;
 import org.bolabaden.outrider.report.overview.Overview;
-import org.bolabaden.outrider.support.cause.Condition;
+import org.bolabaden.outrider.support.events.Condition;
 
 /** Counts how long services and nodes are up. One thread counts, and writes without a lock; any thread may read. */
 final class UptimeTracker {

@@ -6,12 +6,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.CauseKind;
-import org.bolabaden.outrider.support.cause.Condition;
-import org.bolabaden.outrider.support.cause.RequestPathStepFault;
-import org.bolabaden.outrider.support.observe.AlertType;
-import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.events.AlertType;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.CauseKind;
+import org.bolabaden.outrider.support.events.Condition;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.RequestPathStepFault;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
 /**

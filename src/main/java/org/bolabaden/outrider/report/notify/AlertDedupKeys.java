@@ -3,10 +3,10 @@ package org.bolabaden.outrider.report.notify;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HexFormat;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.CauseKind;
+import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.files.Sha256;
-import org.bolabaden.outrider.support.observe.Event;
 
 /**
  * Names a fault so that all nodes that see it use the same name. A fault in one node's own files or parts has that

@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.report.overview.LatestOverview;
 import org.bolabaden.outrider.report.overview.Overview;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.observe.AlertType;
+import org.bolabaden.outrider.support.events.AlertType;
+import org.bolabaden.outrider.support.events.Cause;
 import org.bolabaden.outrider.support.observe.DynamicLabelMeters;
 
 /** The overview as gauges, with the levels that messages have. Nothing has a series while all is well. */

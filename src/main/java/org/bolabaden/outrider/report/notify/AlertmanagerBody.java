@@ -8,7 +8,7 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
 /**

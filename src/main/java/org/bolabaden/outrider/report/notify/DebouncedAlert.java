@@ -5,7 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.report.overview.PathObservation;
-import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.events.CauseKind;
 
 /**
  * One fault on its way to a receiver. It stays the same fault through a short recovery. Immutable and pure.

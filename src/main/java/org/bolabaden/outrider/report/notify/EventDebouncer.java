@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.report.overview.RedeployAlertSuppression;
-import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.events.Event;
 
 /**
  * Keeps from a receiver the events that open a fault, until that has outlasted the {@link AlertDelay}. One that ends

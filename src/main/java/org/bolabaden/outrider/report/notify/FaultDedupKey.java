@@ -1,8 +1,8 @@
 package org.bolabaden.outrider.report.notify;
 
 import java.util.Optional;
-import org.bolabaden.outrider.support.observe.AlertType;
-import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.events.AlertType;
+import org.bolabaden.outrider.support.events.Event;
 
 /**
  * Identifies a fault, so that it is reported once however many events it causes.

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.report.notify;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.events.Event;
 
 /**
  * The state of one fault for one receiver.

@@ -14,10 +14,10 @@ import java.util.function.Predicate;
 import org.bolabaden.outrider.report.overview.NotReadyDiagnostics;
 import org.bolabaden.outrider.report.overview.Overview;
 import org.bolabaden.outrider.report.overview.RedeployAlertSuppression;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.CauseKind;
-import org.bolabaden.outrider.support.cause.Condition;
-import org.bolabaden.outrider.support.observe.AlertType;
+import org.bolabaden.outrider.support.events.AlertType;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.CauseKind;
+import org.bolabaden.outrider.support.events.Condition;
 
 /**
  * The overview as receivers get it: one {@link Alert} for each service that is down, each node that is down, and each

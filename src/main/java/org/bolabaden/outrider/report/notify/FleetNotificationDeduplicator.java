@@ -17,8 +17,8 @@ import org.bolabaden.outrider.fleet.peers.AlertDeliveryReport;
 import org.bolabaden.outrider.fleet.peers.AlertDeliveryReport.Delivered;
 import org.bolabaden.outrider.fleet.peers.AlertDeliveryReport.Phase;
 import org.bolabaden.outrider.report.overview.RedeployAlertSuppression;
-import org.bolabaden.outrider.support.observe.AlertType;
-import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.events.AlertType;
+import org.bolabaden.outrider.support.events.Event;
 
 /**
  * What the whole fleet has delivered to one receiver, as far as this node knows. Not thread-safe.

@@ -13,9 +13,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.peers.AlertDeliveryReport;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.observe.AlertType;
-import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.events.AlertType;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.Event;
 
 /**
  * Tracks what one receiver has been told, and what is still to be sent. It depends only on overviews, events and

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.charset.StandardCharsets;
 import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Ntfy;
-import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.events.Event;
 
 /**
  * Formats a message for ntfy. It is published as JSON, which allows UTF-8 everywhere, unlike headers. ntfy turns a

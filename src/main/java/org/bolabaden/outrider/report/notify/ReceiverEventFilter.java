@@ -4,8 +4,8 @@ import java.util.Set;
 import org.bolabaden.outrider.config.registry.settings.NotificationReceiver;
 import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Selection;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.support.cause.CauseKind;
-import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.events.CauseKind;
+import org.bolabaden.outrider.support.events.Event;
 
 /**
  * Which events one receiver is sent, and how often.

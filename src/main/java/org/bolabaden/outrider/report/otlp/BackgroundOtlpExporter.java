@@ -29,7 +29,7 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Otlp;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.verdicts.BackendVerdictChange;
-import org.bolabaden.outrider.support.observe.EventLog;
+import org.bolabaden.outrider.support.events.EventLog;
 import org.bolabaden.outrider.support.observe.MetricsWriter;
 
 /**

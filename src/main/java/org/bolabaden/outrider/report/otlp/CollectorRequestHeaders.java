@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.EventSink;
+import org.bolabaden.outrider.support.events.TrackedFault;
 import org.bolabaden.outrider.support.observe.KnownSecretsRedactor;
-import org.bolabaden.outrider.support.observe.TrackedFault;
 import org.bolabaden.outrider.support.secret.SecretFile;
 
 /**

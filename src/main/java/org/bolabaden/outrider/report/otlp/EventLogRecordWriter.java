@@ -5,8 +5,8 @@ import io.opentelemetry.api.logs.LogRecordBuilder;
 import io.opentelemetry.api.logs.Logger;
 import io.opentelemetry.api.logs.Severity;
 import java.util.Optional;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.RecordedEvent;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.RecordedEvent;
 
 /** Writes events as log records: the reason is the body, the other fields are attributes under their own names. */
 record EventLogRecordWriter(Logger logger) {

@@ -3,9 +3,9 @@ package org.bolabaden.outrider.report.otlp;
 import io.opentelemetry.sdk.common.CompletableResultCode;
 import java.util.Objects;
 import java.util.Optional;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.EventSink;
-import org.bolabaden.outrider.support.observe.TrackedFault;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.EventSink;
+import org.bolabaden.outrider.support.events.TrackedFault;
 
 /** Emits one event when an OTLP signal cannot be delivered, and another when delivery works again. */
 final class ExportFailureReporter {

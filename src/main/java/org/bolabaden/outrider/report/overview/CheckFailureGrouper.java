@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.Set;
 import org.bolabaden.outrider.report.overview.OverviewInput.OfBackend;
 import org.bolabaden.outrider.report.overview.OverviewInput.OfService;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.CauseKind;
-import org.bolabaden.outrider.support.cause.Condition;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.CauseKind;
+import org.bolabaden.outrider.support.events.Condition;
 
 /** One cause for all backends of a node that are down by the same {@link NonBackendCheckFailure}. */
 final class CheckFailureGrouper {

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.report.overview;
 import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.events.Cause;
 
 /**
  * What the finders of causes have worked out. They explain a failure or warn of one, and never make a name well.

@@ -1,8 +1,8 @@
 package org.bolabaden.outrider.report.overview;
 
 import java.util.List;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.CauseKind;
 
 /**
  * Words a dry run's overview, in which no change of Outrider's is a fact. Incidents and alerts take their words from

@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.drain.FailedRelease;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.CauseKind;
 
 /** Words the outage of a site that a failed release has closed. Pure. */
 public final class FailedReleaseDiagnostics {

@@ -19,9 +19,9 @@ import org.bolabaden.outrider.report.overview.OverviewInput.Contact;
 import org.bolabaden.outrider.report.overview.OverviewInput.OfBackend;
 import org.bolabaden.outrider.report.overview.OverviewInput.OfNode;
 import org.bolabaden.outrider.report.overview.OverviewInput.OfService;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.CauseKind;
-import org.bolabaden.outrider.support.cause.Condition;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.CauseKind;
+import org.bolabaden.outrider.support.events.Condition;
 import org.bolabaden.outrider.support.observe.NameListFormatter;
 
 /** Works out the condition of each node, and the causes that concern a node as a whole. */

@@ -13,8 +13,8 @@ import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
 import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
 import org.bolabaden.outrider.plan.EventMutingRules;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.RequestPathStep;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.RequestPathStep;
 
 /**
  * All that one node knows at one moment, and all that its overview may read. Immutable.

@@ -7,9 +7,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.report.overview.PathObservation.Result;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.CauseKind;
-import org.bolabaden.outrider.support.cause.Condition;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.CauseKind;
+import org.bolabaden.outrider.support.events.Condition;
 
 /** Words the names that lack the evidence to be called well. That is no alert. Pure. */
 record NotYetVerifiedSitesText(List<PathObservation> lacking, OverviewPhrases phrases) {

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.report.overview;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.support.cause.RequestPathStep;
+import org.bolabaden.outrider.support.events.RequestPathStep;
 
 /**
  * What was seen of the request path to one host or port through one of this node's proxies.

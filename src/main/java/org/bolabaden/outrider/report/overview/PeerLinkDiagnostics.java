@@ -1,9 +1,9 @@
 package org.bolabaden.outrider.report.overview;
 
 import java.util.List;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.CauseKind;
-import org.bolabaden.outrider.support.cause.Condition;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.CauseKind;
+import org.bolabaden.outrider.support.events.Condition;
 
 /** Says that the link to a living node is missing, and what follows for clients. */
 final class PeerLinkDiagnostics {

@@ -17,11 +17,11 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.report.overview.OverviewInput.OfBackend;
 import org.bolabaden.outrider.report.overview.OverviewInput.OfName;
 import org.bolabaden.outrider.report.overview.OverviewInput.OfService;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.CauseKind;
-import org.bolabaden.outrider.support.cause.Condition;
-import org.bolabaden.outrider.support.cause.RequestPathStep;
-import org.bolabaden.outrider.support.cause.RequestPathStepFault;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.CauseKind;
+import org.bolabaden.outrider.support.events.Condition;
+import org.bolabaden.outrider.support.events.RequestPathStep;
+import org.bolabaden.outrider.support.events.RequestPathStepFault;
 
 /**
  * Makes the causes for the names on whose request path a step fails. A backend whose checks fail because of such a step

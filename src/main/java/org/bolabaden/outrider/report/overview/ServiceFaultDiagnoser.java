@@ -16,10 +16,10 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.report.overview.OverviewInput.OfBackend;
 import org.bolabaden.outrider.report.overview.OverviewInput.OfService;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.CauseKind;
-import org.bolabaden.outrider.support.cause.Condition;
-import org.bolabaden.outrider.support.cause.RequestPathStepFault;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.CauseKind;
+import org.bolabaden.outrider.support.events.Condition;
+import org.bolabaden.outrider.support.events.RequestPathStepFault;
 
 /** Works out the condition of each service, and the causes that no failed node explains. */
 final class ServiceFaultDiagnoser {

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.FleetRoutingPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.overview.PathObservation.Result;
-import org.bolabaden.outrider.support.cause.RequestPathStep;
+import org.bolabaden.outrider.support.events.RequestPathStep;
 
 /**
  * Weighs the evidence for every service and every row of the name table. A name of which nothing was seen does not

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.report.overview;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Optional;
-import org.bolabaden.outrider.support.cause.RequestPathStep;
+import org.bolabaden.outrider.support.events.RequestPathStep;
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
 /**

@@ -19,10 +19,10 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.sentinel.PrimaryTrackingStage;
 import org.bolabaden.outrider.report.overview.NotReadyDiagnostics;
 import org.bolabaden.outrider.report.overview.OverviewInput;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.CauseKind;
-import org.bolabaden.outrider.support.cause.ClosedByDefault;
-import org.bolabaden.outrider.support.cause.Condition;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.CauseKind;
+import org.bolabaden.outrider.support.events.ClosedByDefault;
+import org.bolabaden.outrider.support.events.Condition;
 import org.bolabaden.outrider.support.observe.ThreadHealth;
 
 /** Collects what is wrong with this node's files, its threads and its HAProxy, each with its next step. */

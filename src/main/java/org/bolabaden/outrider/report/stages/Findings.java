@@ -17,8 +17,8 @@ import org.bolabaden.outrider.plan.EventMutingRules;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.report.overview.LocalProxyObservations;
 import org.bolabaden.outrider.report.overview.OverviewInput;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.CauseKind;
 
 /**
  * What the core and each feature have found for one {@link NodeState}. One thread fills it, and then it is dropped.

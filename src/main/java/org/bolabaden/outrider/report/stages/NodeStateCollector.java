@@ -28,9 +28,9 @@ import org.bolabaden.outrider.report.overview.FailedReleaseDiagnostics;
 import org.bolabaden.outrider.report.overview.NodeState;
 import org.bolabaden.outrider.report.overview.NonBackendCheckFailure;
 import org.bolabaden.outrider.report.overview.OverviewInput;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.CauseKind;
-import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.CauseKind;
+import org.bolabaden.outrider.support.events.DiagnosticsProvider;
 import org.jspecify.annotations.Nullable;
 
 /** Copies what the stages know into one {@link NodeState}. It judges nothing, and asks no proxy and no peer. */

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.report.history.Uptime;
-import org.bolabaden.outrider.support.cause.Condition;
+import org.bolabaden.outrider.support.events.Condition;
 import org.bolabaden.outrider.support.observe.HtmlEscaper;
 
 /** The public status at one time, rendered as a page, as JSON and as badges. */

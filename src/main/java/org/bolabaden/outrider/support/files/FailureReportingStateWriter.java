@@ -2,8 +2,8 @@ package org.bolabaden.outrider.support.files;
 
 import java.io.IOException;
 import java.util.Optional;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.EventSink;
 
 /**
  * Runs the writes of a file of the state directory, and reports once when they fail and once when they work again. One

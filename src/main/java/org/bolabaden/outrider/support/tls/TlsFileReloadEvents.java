@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.support.tls;
 
 import java.util.Optional;
-import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.events.Event;
 
 /** Makes the events for TLS files that have changed. */
 public final class TlsFileReloadEvents {

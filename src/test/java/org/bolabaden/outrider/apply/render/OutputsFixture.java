@@ -20,8 +20,8 @@ import org.bolabaden.outrider.apply.render.store.OutputStateStore;
 import org.bolabaden.outrider.config.registry.Templates;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.process.ProcessRunner;
 
 /** A node's outputs in a directory, with reloads and checks that are recorded, and a clock that is set. */

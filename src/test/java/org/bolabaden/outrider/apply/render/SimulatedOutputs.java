@@ -10,7 +10,7 @@ import org.bolabaden.outrider.apply.render.engine.RenderLimits;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
 import org.bolabaden.outrider.apply.render.store.OutputStateStore;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
-import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.events.EventSink;
 import org.bolabaden.outrider.support.process.ProcessRunner;
 
 /** The product's outputs by a simulated clock. */

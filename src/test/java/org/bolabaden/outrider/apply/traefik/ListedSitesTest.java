@@ -29,7 +29,7 @@ import org.bolabaden.outrider.fleet.peers.ProtectedSites;
 import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
 import org.bolabaden.outrider.health.drain.LocalDrains;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.support.cause.ClosedByDefault;
+import org.bolabaden.outrider.support.events.ClosedByDefault;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;

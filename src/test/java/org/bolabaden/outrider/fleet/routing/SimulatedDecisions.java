@@ -16,10 +16,10 @@ import org.bolabaden.outrider.fleet.ownership.StoppedContainerClaimRetention;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.fleet.routing.saved.RoutingStateStore;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.EventSink;
+import org.bolabaden.outrider.support.events.SiteRequestPathFault;
 
 /** Gives the simulation the parts of the routing that are not public. */
 public final class SimulatedDecisions {

@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.traefik.Renderings;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.observe.PrometheusTextWriter;
 import org.bolabaden.outrider.support.observe.ScrapedMeters;
 import org.junit.jupiter.api.Tag;

@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.weights.PoolBalancingConfig;
-import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.events.EventSink;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
 
 /** The real {@link OutlierDetectionStage} beside a HAProxy, without its thread. */

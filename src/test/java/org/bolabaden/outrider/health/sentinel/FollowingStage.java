@@ -29,8 +29,8 @@ import org.bolabaden.outrider.health.sentinel.decision.SentinelObservationMessag
 import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
 import org.bolabaden.outrider.health.sentinel.sessions.RedisConnectionStatus;
 import org.bolabaden.outrider.health.sentinel.sessions.SentinelConnector;
+import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.names.Endpoint;
-import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.secret.LoginCredentials;
 import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 import org.eclipse.microprofile.reactive.messaging.Message;

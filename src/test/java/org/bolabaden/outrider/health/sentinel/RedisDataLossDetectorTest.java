@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.health.sentinel.decision.FailoverFixture;
 import org.bolabaden.outrider.health.sentinel.replies.PrimaryInfo;
 import org.bolabaden.outrider.health.sentinel.replies.RedisInfoReply;
-import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.events.Event;
 import org.junit.jupiter.api.Test;
 
 class RedisDataLossDetectorTest {

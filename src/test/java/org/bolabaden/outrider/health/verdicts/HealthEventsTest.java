@@ -16,8 +16,8 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings.HealthChecks
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.verdicts.HealthTracker.Settings;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.Event.Level;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.Event.Level;
 import org.junit.jupiter.api.Test;
 
 class HealthEventsTest {

@@ -19,7 +19,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
-import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.events.CauseKind;
 import org.bolabaden.outrider.support.json.JsonRecord;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;

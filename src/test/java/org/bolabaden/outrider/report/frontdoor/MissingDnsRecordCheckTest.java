@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
-import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
+import org.bolabaden.outrider.support.events.SiteRequestPathFault;
 import org.bolabaden.outrider.support.names.HostName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -37,7 +37,7 @@ import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
 import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
 import org.bolabaden.outrider.report.frontdoor.ProxyCertificateMonitor.HttpsName;
 import org.bolabaden.outrider.report.frontdoor.TlsHandshakeProber.Target;
-import org.bolabaden.outrider.support.cause.RequestPathStepFault;
+import org.bolabaden.outrider.support.events.RequestPathStepFault;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 import org.bolabaden.outrider.support.tls.PemFiles;

@@ -10,10 +10,10 @@ import java.util.Map;
 import org.bolabaden.outrider.report.overview.CrashLoops;
 import org.bolabaden.outrider.report.overview.Overview;
 import org.bolabaden.outrider.report.overview.RedeployAlertSuppression;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.CauseKind;
-import org.bolabaden.outrider.support.cause.Condition;
-import org.bolabaden.outrider.support.cause.RequestPathStepFault;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.CauseKind;
+import org.bolabaden.outrider.support.events.Condition;
+import org.bolabaden.outrider.support.events.RequestPathStepFault;
 import org.junit.jupiter.api.Test;
 
 class CrashLoopIncidentTest {

@@ -7,12 +7,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.CauseKind;
-import org.bolabaden.outrider.support.cause.Condition;
+import org.bolabaden.outrider.support.events.AlertType;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.CauseKind;
+import org.bolabaden.outrider.support.events.Condition;
+import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.json.JsonTrees;
-import org.bolabaden.outrider.support.observe.AlertType;
-import org.bolabaden.outrider.support.observe.Event;
 import org.junit.jupiter.api.Test;
 
 class AlertmanagerBodyTest {

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Pace;
 import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Selection;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.events.Event;
 
 /** A tracker, and a time that passes when it is told to. */
 final class Heard {

@@ -21,8 +21,8 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.Tag;
 import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Address;
 import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Ntfy;
-import org.bolabaden.outrider.support.observe.Event.Level;
-import org.bolabaden.outrider.support.observe.EventTable;
+import org.bolabaden.outrider.support.events.Event.Level;
+import org.bolabaden.outrider.support.events.EventTable;
 
 /** The forms of messages, held to the limits that the receivers publish. */
 @Tag("slow")

@@ -9,7 +9,7 @@ import static org.bolabaden.outrider.report.notify.Heard.up;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.events.Event;
 import org.junit.jupiter.api.Test;
 
 /** How much is kept for a receiver, and for how long. */

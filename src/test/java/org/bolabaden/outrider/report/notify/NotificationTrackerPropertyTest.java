@@ -19,7 +19,7 @@ import net.jqwik.api.Tuple;
 import net.jqwik.api.constraints.IntRange;
 import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Pace;
 import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Selection;
-import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.events.Event;
 
 /** Whatever happens, in whatever order, and however often a delivery fails. */
 @Tag("slow")

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Pace;
 import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Selection;
-import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.events.Event;
 import org.junit.jupiter.api.Test;
 
 class NotificationTrackerTest {

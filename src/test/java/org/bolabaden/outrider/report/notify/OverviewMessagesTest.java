@@ -15,10 +15,10 @@ import org.bolabaden.outrider.report.overview.CrashLoops;
 import org.bolabaden.outrider.report.overview.Overview;
 import org.bolabaden.outrider.report.overview.OverviewInput;
 import org.bolabaden.outrider.report.overview.RedeployAlertSuppression;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.CauseKind;
-import org.bolabaden.outrider.support.cause.Condition;
-import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.CauseKind;
+import org.bolabaden.outrider.support.events.Condition;
+import org.bolabaden.outrider.support.events.Event;
 import org.junit.jupiter.api.Test;
 
 /** From a sequence of overviews to what a receiver gets. */

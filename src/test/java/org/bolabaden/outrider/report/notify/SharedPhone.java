@@ -9,10 +9,10 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.settings.NotificationReceiver;
 import org.bolabaden.outrider.fleet.peers.AlertDeliveryReport;
 import org.bolabaden.outrider.report.overview.Overview;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.CauseKind;
-import org.bolabaden.outrider.support.cause.Condition;
-import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.CauseKind;
+import org.bolabaden.outrider.support.events.Condition;
+import org.bolabaden.outrider.support.events.Event;
 
 /** Three nodes that send to one phone. Time passes in seconds, and each node hears its peers every two. */
 final class SharedPhone {

@@ -7,7 +7,7 @@ import java.util.List;
 import org.bolabaden.outrider.fuzz.Output;
 import org.bolabaden.outrider.fuzz.Reading;
 import org.bolabaden.outrider.fuzz.Target;
-import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.events.Event;
 
 /** The file with a collector's headers, which are secret. */
 public final class HostileHeaders {

@@ -9,11 +9,11 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.EventJson;
+import org.bolabaden.outrider.support.events.EventLog;
 import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.EventJson;
-import org.bolabaden.outrider.support.observe.EventLog;
 import org.junit.jupiter.api.Test;
 
 class StageFailureTrackerTest {

@@ -27,10 +27,10 @@ import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.simulation.disk.Disk;
 import org.bolabaden.outrider.simulation.disk.DiskSystem;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.CauseKind;
+import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.names.Endpoint;
-import org.bolabaden.outrider.support.observe.Event;
 
 /** One node with its containers, its disk, its HAProxy and a client that keeps its connections. */
 final class DatabaseHost {

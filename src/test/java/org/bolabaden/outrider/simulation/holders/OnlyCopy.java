@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.events.Cause;
 
 /**
  * One generated history of a database that never has a rival, on one to three nodes. It must have clients 45 s after

@@ -30,7 +30,7 @@ import org.bolabaden.outrider.report.overview.NodeState;
 import org.bolabaden.outrider.report.overview.Overview;
 import org.bolabaden.outrider.report.overview.OverviewInput;
 import org.bolabaden.outrider.report.overview.PathObservation;
-import org.bolabaden.outrider.support.cause.Condition;
+import org.bolabaden.outrider.support.events.Condition;
 
 /** Makes a node's overview without any finder of causes, and compares it with what the node's clients get. */
 final class SimulatedOverview {

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.TrackedFault;
 import org.junit.jupiter.api.Test;
 
 class PeriodicWorkerTest {

@@ -3,6 +3,7 @@ package org.bolabaden.outrider.support.observe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Optional;
+import org.bolabaden.outrider.support.events.Event;
 import org.junit.jupiter.api.Test;
 
 class PrintableTextTest {

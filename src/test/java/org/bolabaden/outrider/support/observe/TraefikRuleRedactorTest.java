@@ -2,6 +2,7 @@ package org.bolabaden.outrider.support.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.bolabaden.outrider.support.events.Event;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -16,10 +16,10 @@ import org.bolabaden.outrider.fleet.traefik.AcmeChallengeReachability;
 import org.bolabaden.outrider.fleet.traefik.AcmeHttp01ChallengeRouters;
 import org.bolabaden.outrider.fleet.traefik.OutriderOwnedRouterFile;
 import org.bolabaden.outrider.fleet.traefik.RouterWriter;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.EventSink;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.EventSink;
 
 /**
  * Maintains the route from this node's proxy to the {@link Http01ChallengeServer}. HAProxy's part of the route is in

@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.certificates.order.acme.AcmeKeyPairs;
 import org.bolabaden.outrider.apply.dns.update.TxtRecordClient;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.EventSink;
 import org.bolabaden.outrider.support.files.AtomicFile;
 import org.bolabaden.outrider.support.files.DurableDirectory;
 import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
 import org.bolabaden.outrider.support.files.StateFile;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.EventSink;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -10,9 +10,9 @@ import org.bolabaden.outrider.apply.dns.RecordKey;
 import org.bolabaden.outrider.apply.dns.RecordSetPlan;
 import org.bolabaden.outrider.apply.dns.RecordSetPlan.State;
 import org.bolabaden.outrider.apply.dns.ZoneChange;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.EventSink;
-import org.bolabaden.outrider.support.observe.FaultTracker;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.EventSink;
+import org.bolabaden.outrider.support.events.FaultTracker;
 
 /** Emits the events about DNS records: only changes of state, each once. */
 final class DnsEvents {

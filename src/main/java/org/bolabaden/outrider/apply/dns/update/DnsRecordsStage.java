@@ -17,8 +17,8 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.support.events.EventSink;
 import org.bolabaden.outrider.support.http.VertxHttpClient;
-import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
 import org.jspecify.annotations.Nullable;
 

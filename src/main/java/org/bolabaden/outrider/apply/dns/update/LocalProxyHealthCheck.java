@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.apply.dns.LocalProxyHealth;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings.EdgeCheck;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.EventSink;
+import org.bolabaden.outrider.support.events.TrackedFault;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
-import org.bolabaden.outrider.support.observe.TrackedFault;
 
 /**
  * Checks this node's own proxies the way a client reaches them, or else follows the sidecar's verdict on them. It has

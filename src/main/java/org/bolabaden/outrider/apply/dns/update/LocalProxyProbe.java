@@ -20,8 +20,8 @@ import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeSettings;
 import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
+import org.bolabaden.outrider.support.events.EventSink;
 import org.bolabaden.outrider.support.names.Endpoint;
-import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.Version;
 import org.bolabaden.outrider.support.tls.SystemTrustManager;
 

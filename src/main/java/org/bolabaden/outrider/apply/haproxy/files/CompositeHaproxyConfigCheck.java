@@ -7,8 +7,8 @@ import org.bolabaden.outrider.apply.render.check.CandidateOutput;
 import org.bolabaden.outrider.apply.render.check.OutputCheck;
 import org.bolabaden.outrider.apply.render.check.PreviousOutput;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.DiagnosticsProvider;
 
 /**
  * Combines the checks of HAProxy's files, and completes the template model with the user's earlier settings and this

@@ -19,8 +19,8 @@ import org.bolabaden.outrider.apply.render.model.HaproxyModel;
 import org.bolabaden.outrider.apply.render.model.Ipv6Model;
 import org.bolabaden.outrider.apply.render.model.ServiceModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.EventSink;
 
 /**
  * Supplies what HAProxy's built-in templates take from the machine: the user's settings in the previous file

@@ -4,8 +4,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.bolabaden.outrider.apply.haproxy.desired.AllowedActions;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.EventSink;
 
 /**
  * Logs one line for each hand-written backend at the start, and again when its allowed actions change. Not thread-safe.

@@ -22,9 +22,9 @@ import org.bolabaden.outrider.apply.haproxy.sync.PrimarySwitchDetector;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.decision.Failover;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.EventSink;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.jspecify.annotations.Nullable;
 

@@ -11,10 +11,10 @@ import java.util.function.Predicate;
 import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.EventSink;
+import org.bolabaden.outrider.support.events.TrackedFault;
 import org.bolabaden.outrider.support.observe.ObservableValue;
-import org.bolabaden.outrider.support.observe.TrackedFault;
 import org.jspecify.annotations.Nullable;
 
 /** Cuts sessions in HAProxy's old workers. It reports once when they cannot be reached, and when that has ended. */

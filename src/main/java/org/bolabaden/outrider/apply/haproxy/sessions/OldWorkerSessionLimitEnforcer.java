@@ -8,8 +8,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.EventSink;
 
 /**
  * Holds HAProxy's old workers to the {@link OldWorkerSessionLimits}: after each reload, and every half minute while

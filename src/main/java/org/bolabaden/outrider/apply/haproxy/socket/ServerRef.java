@@ -2,7 +2,7 @@ package org.bolabaden.outrider.apply.haproxy.socket;
 
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.events.Event;
 
 /**
  * Names one server in HAProxy: {@code backend/server}.

@@ -24,9 +24,9 @@ import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.config.registry.BackendAction;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.CauseKind;
-import org.bolabaden.outrider.support.cause.Condition;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.CauseKind;
+import org.bolabaden.outrider.support.events.Condition;
 
 /**
  * Names the differences between services.yaml and the hand-written backends that matter to a client. They are notes,

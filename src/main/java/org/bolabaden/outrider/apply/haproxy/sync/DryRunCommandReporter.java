@@ -14,11 +14,11 @@ import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanEvidence;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.CauseKind;
-import org.bolabaden.outrider.support.cause.Condition;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.CauseKind;
+import org.bolabaden.outrider.support.events.Condition;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.EventSink;
 
 /**
  * Says what an observing Outrider would have sent to HAProxy. The reconcile loop's thread tells it, and any thread may

@@ -19,10 +19,10 @@ import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.EventSink;
+import org.bolabaden.outrider.support.events.TrackedFault;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
-import org.bolabaden.outrider.support.observe.TrackedFault;
 import org.jspecify.annotations.Nullable;
 
 /**

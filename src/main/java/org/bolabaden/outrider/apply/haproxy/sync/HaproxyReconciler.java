@@ -28,7 +28,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.events.EventSink;
 import org.jspecify.annotations.Nullable;
 
 /**

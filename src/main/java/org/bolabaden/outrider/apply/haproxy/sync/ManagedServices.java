@@ -14,8 +14,8 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
 import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.CauseKind;
 
 /**
  * Says which services Outrider manages in a haproxy.cfg that the user wrote, and which it cannot manage. Pure.

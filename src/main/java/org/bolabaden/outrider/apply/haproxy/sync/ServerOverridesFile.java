@@ -11,12 +11,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.EventSink;
 import org.bolabaden.outrider.support.files.BackgroundWriter;
 import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
 import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.json.JsonRecord;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 import org.jspecify.annotations.Nullable;
 

@@ -4,8 +4,8 @@ import java.util.Collection;
 import java.util.List;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.ClosedByDefault;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.ClosedByDefault;
 
 /** The Traefik on this node, as far as Outrider's files for it depend on its routers from other sources. */
 public interface RouterPlanner {

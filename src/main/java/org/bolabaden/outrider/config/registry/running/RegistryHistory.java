@@ -16,8 +16,8 @@ import org.bolabaden.outrider.config.registry.load.LoadedRegistry;
 import org.bolabaden.outrider.config.registry.running.SavedRegistryStore.Stored;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.EventSink;
 
 /**
  * Saves the registries that took effect on disk, as numbered generations. A start with broken files falls back on them,

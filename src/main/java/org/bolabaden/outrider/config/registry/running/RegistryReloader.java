@@ -21,8 +21,8 @@ import org.bolabaden.outrider.config.registry.load.LoadedRegistry;
 import org.bolabaden.outrider.config.registry.running.RegistryReloadDecision.Reading;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.support.events.EventSink;
 import org.bolabaden.outrider.support.files.FailedWriteRetrier;
-import org.bolabaden.outrider.support.observe.EventSink;
 
 /**
  * Holds the registry in force, which is the last one that could take effect. It reads the files and carries out the

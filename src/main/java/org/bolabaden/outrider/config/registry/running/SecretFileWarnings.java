@@ -8,10 +8,10 @@ import java.util.TreeSet;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.load.warnings.SecretFilePaths;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.EventSink;
+import org.bolabaden.outrider.support.events.FaultTracker;
 import org.bolabaden.outrider.support.files.OwnerOnlyPermissions;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.EventSink;
-import org.bolabaden.outrider.support.observe.FaultTracker;
 import org.bolabaden.outrider.support.secret.SecretFile;
 import org.bolabaden.outrider.support.secret.SecretWarnings;
 

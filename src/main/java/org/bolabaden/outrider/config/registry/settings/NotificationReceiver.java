@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.support.events.Event.Level;
 import org.bolabaden.outrider.support.names.Endpoint;
-import org.bolabaden.outrider.support.observe.Event.Level;
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 import org.bolabaden.outrider.support.secret.LoginCredentials;
 

@@ -13,9 +13,9 @@ import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.connectivity.TraefikReachabilityMonitor;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.EventSink;
-import org.bolabaden.outrider.support.observe.FaultTracker;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.EventSink;
+import org.bolabaden.outrider.support.events.FaultTracker;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.jspecify.annotations.Nullable;
 

@@ -14,9 +14,9 @@ import org.bolabaden.outrider.fleet.traefik.model.ConfigElement;
 import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
-import org.bolabaden.outrider.support.cause.RequestPathStep;
-import org.bolabaden.outrider.support.cause.RequestPathStepFault;
-import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
+import org.bolabaden.outrider.support.events.RequestPathStep;
+import org.bolabaden.outrider.support.events.RequestPathStepFault;
+import org.bolabaden.outrider.support.events.SiteRequestPathFault;
 import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
 
 /**

@@ -10,8 +10,8 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.FaultTracker;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.FaultTracker;
 import org.bolabaden.outrider.support.observe.TraefikRuleRedactor;
 
 /** Makes the events for changes of the routes that all nodes share. Pure. */

@@ -7,8 +7,8 @@ import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.DiagnosticsProvider;
 import org.bolabaden.outrider.support.observe.MemoizedResult;
 
 /**

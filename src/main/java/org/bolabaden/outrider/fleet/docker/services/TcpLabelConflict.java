@@ -1,8 +1,8 @@
 package org.bolabaden.outrider.fleet.docker.services;
 
 import java.time.Instant;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.CauseKind;
 
 /** Running containers whose label {@code outrider.tcp} asks for a port or a name that they do not get. */
 public sealed interface TcpLabelConflict {

@@ -7,10 +7,10 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.bolabaden.outrider.fleet.holders.StoredHolders;
 import org.bolabaden.outrider.fleet.routing.reports.RouteHolderElectionReportJson;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.EventSink;
 import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.json.JsonRecord;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 import org.bolabaden.outrider.support.process.BootId;
 

@@ -13,9 +13,9 @@ import org.bolabaden.outrider.fleet.docker.services.SavedContainersFile;
 import org.bolabaden.outrider.fleet.gone.GoneFile;
 import org.bolabaden.outrider.fleet.gone.GoneNotes;
 import org.bolabaden.outrider.fleet.holders.StoredHolders;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.EventSink;
 import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.EventSink;
 
 /** Reads and writes the state files of a {@link SavedRouting}. One thread at a time may use it. */
 public final class RoutingStateStore {

@@ -16,10 +16,10 @@ import org.bolabaden.outrider.fleet.gone.GoneNotes;
 import org.bolabaden.outrider.fleet.gone.RouteClaimKey;
 import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
+import org.bolabaden.outrider.support.events.EventSink;
 import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
 import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.json.JsonRecord;
-import org.bolabaden.outrider.support.observe.EventSink;
 
 /**
  * Keeps the names of a restored node expected. Docker on its new host has none of the containers, which would otherwise

@@ -21,8 +21,8 @@ import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughCopies;
 import org.bolabaden.outrider.fleet.holders.HolderOutcome;
 import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
 import org.bolabaden.outrider.plan.PassedSite;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.CauseKind;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**

@@ -13,9 +13,9 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRoute;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.ownership.FleetExposure;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.ClosedByDefault;
-import org.bolabaden.outrider.support.cause.Condition;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.ClosedByDefault;
+import org.bolabaden.outrider.support.events.Condition;
 
 /** Tells what stays private until an owner writes a line, and which sites are down here for that reason. Pure. */
 public record PrivateSiteCauses(FleetExposure exposure, Registry running, Map<NodeName, NodeRoutes> routes) {

@@ -1,8 +1,8 @@
 package org.bolabaden.outrider.health.probe.engine;
 
 import java.util.concurrent.TimeUnit;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.EventSink;
 
 /**
  * Reports a fault when it begins, and again only after a minute without it, so that a fault which occurs a thousand

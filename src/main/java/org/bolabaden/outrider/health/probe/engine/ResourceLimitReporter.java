@@ -2,8 +2,8 @@ package org.bolabaden.outrider.health.probe.engine;
 
 import java.util.concurrent.TimeUnit;
 import org.bolabaden.outrider.health.probe.FailureReason;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.EventSink;
 
 /**
  * Reports when checks hit a resource limit of this process, and when that has been over for a while. Such a check is

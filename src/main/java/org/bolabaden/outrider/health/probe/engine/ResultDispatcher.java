@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
 import org.bolabaden.outrider.health.probe.CheckThrottlePolicy;
 import org.bolabaden.outrider.health.probe.ProbeListener;
 import org.bolabaden.outrider.health.probe.ProbeResult;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.EventSink;
 
 /**
  * Hands check results to the listener and to callers that wait for them, and survives a listener that throws. Confined

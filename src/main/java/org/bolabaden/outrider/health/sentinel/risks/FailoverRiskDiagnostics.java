@@ -6,7 +6,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.events.Cause;
 
 /** Makes a cause of each {@link FailoverRisk} that lasts. One thread may check; any thread may read the causes. */
 public final class FailoverRiskDiagnostics {

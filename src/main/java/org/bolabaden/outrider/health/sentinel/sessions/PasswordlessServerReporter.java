@@ -3,9 +3,9 @@ package org.bolabaden.outrider.health.sentinel.sessions;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.EventSink;
 import org.bolabaden.outrider.support.names.Endpoint;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.redis.ConnectionTarget;
 
 /** Logs once for each server that needs no login although one is configured. Confined to one event loop. */

@@ -10,8 +10,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import org.bolabaden.outrider.report.api.connections.ConnectionTimeouts;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.EventLog;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.EventLog;
 import org.bolabaden.outrider.support.secret.SecretFile;
 
 /**

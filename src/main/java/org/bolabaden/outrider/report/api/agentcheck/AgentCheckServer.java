@@ -12,9 +12,9 @@ import java.util.function.Function;
 import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
 import org.bolabaden.outrider.health.drain.DrainManager;
 import org.bolabaden.outrider.plan.LatestPlan;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.EventSink;
 import org.bolabaden.outrider.support.names.Endpoint;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.EventSink;
 
 /**
  * Answers the {@code agent-check} of remote HAProxy instances, so that a load balancer in front follows this node's

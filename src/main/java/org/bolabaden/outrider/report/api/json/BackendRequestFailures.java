@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.report.overview.PathObservation;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.SiteRequestPathFault;
 
 /**
  * Tells at which backends requests fail, by the overview's causes and by what each copy's own node has seen. It judges

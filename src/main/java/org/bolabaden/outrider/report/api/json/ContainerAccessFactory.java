@@ -15,8 +15,8 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.TcpBindAddresses;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.report.overview.Overview;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.CauseKind;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -5,9 +5,9 @@ import java.util.List;
 import org.bolabaden.outrider.report.history.Incident;
 import org.bolabaden.outrider.report.history.Uptime;
 import org.bolabaden.outrider.report.overview.Overview;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.CauseKind;
-import org.bolabaden.outrider.support.cause.Condition;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.CauseKind;
+import org.bolabaden.outrider.support.events.Condition;
 import org.bolabaden.outrider.support.observe.Traffic;
 
 /**

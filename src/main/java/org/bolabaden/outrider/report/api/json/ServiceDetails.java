@@ -9,7 +9,7 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.drain.DrainId;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
+import org.bolabaden.outrider.support.events.SiteRequestPathFault;
 
 /** What the fleet adds to the services and drains of the API. The defaults are those of a sidecar that is alone. */
 public interface ServiceDetails {

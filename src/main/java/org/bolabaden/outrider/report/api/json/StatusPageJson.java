@@ -41,7 +41,7 @@ import org.bolabaden.outrider.report.history.HistoryRecordingStage;
 import org.bolabaden.outrider.report.history.Uptime;
 import org.bolabaden.outrider.report.overview.Overview;
 import org.bolabaden.outrider.report.stages.OverviewStage;
-import org.bolabaden.outrider.support.cause.Condition;
+import org.bolabaden.outrider.support.events.Condition;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.bolabaden.outrider.support.observe.SidecarStart;
 import org.bolabaden.outrider.support.observe.Traffic;

@@ -21,11 +21,11 @@ import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.report.notify.FiringAlerts;
 import org.bolabaden.outrider.report.notify.NotificationTracker;
 import org.bolabaden.outrider.report.overview.LatestOverview;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.EventLog;
-import org.bolabaden.outrider.support.observe.RecordedEvent;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.DiagnosticsProvider;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.EventLog;
+import org.bolabaden.outrider.support.events.RecordedEvent;
 
 /** The stage that notifies all receivers. It follows the overview, the event log, and the settings as they change. */
 public final class NotificationDispatcher implements Stage, DiagnosticsProvider {

@@ -20,11 +20,11 @@ import org.bolabaden.outrider.report.notify.FleetNotificationLock;
 import org.bolabaden.outrider.report.notify.NotificationMessage;
 import org.bolabaden.outrider.report.notify.NotificationTracker;
 import org.bolabaden.outrider.report.notify.ReceiverEventFilter;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.EventSink;
+import org.bolabaden.outrider.support.events.RecordedEvent;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
-import org.bolabaden.outrider.support.observe.RecordedEvent;
 import org.jspecify.annotations.Nullable;
 
 /**

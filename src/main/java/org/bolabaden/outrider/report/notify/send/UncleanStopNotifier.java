@@ -6,11 +6,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.support.events.AlertType;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.EventSink;
 import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.json.JsonRecord;
-import org.bolabaden.outrider.support.observe.AlertType;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.process.BootId;
 
 /**

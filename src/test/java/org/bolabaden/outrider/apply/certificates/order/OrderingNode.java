@@ -30,9 +30,9 @@ import org.bolabaden.outrider.fleet.certificates.PeerCertificateSource;
 import org.bolabaden.outrider.fleet.certificates.PeerCertificateStatus;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.http.VertxHttpClient;
 import org.bolabaden.outrider.support.names.HostResolver;
-import org.bolabaden.outrider.support.observe.Event;
 
 /** The two stages of a node that hold and order certificates. Its peers are other such nodes in this process. */
 final class OrderingNode implements AutoCloseable, PeerCertificateSource {

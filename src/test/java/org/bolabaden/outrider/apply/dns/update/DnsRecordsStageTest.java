@@ -29,8 +29,8 @@ import org.bolabaden.outrider.config.registry.settings.DnsSettings.AddressSource
 import org.bolabaden.outrider.config.registry.settings.DnsSettings.RecordType;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings.Withdrawal;
 import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.http.PlainHttpServer;
-import org.bolabaden.outrider.support.observe.Event;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;

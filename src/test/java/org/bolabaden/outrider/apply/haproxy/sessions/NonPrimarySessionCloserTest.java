@@ -21,7 +21,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.CurrentWorkerSessions;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.Session;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.bolabaden.outrider.support.process.Opened;
 import org.junit.jupiter.api.AutoClose;

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.haproxy.TcpClient;
 import org.bolabaden.outrider.apply.haproxy.TcpServer;
 import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
-import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

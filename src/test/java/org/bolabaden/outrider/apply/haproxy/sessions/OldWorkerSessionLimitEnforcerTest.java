@@ -15,7 +15,7 @@ import org.bolabaden.outrider.apply.haproxy.TcpClient;
 import org.bolabaden.outrider.apply.haproxy.TcpServer;
 import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
-import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.process.Opened;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;

@@ -22,7 +22,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.apply.haproxy.sync.HaproxyReconcileLoop;
 import org.bolabaden.outrider.apply.haproxy.sync.ReconcileMetricsListener;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.events.Event;
 
 /** A real HAProxy with an applier and a cutter, in front of servers that a test opens; closing ends all. */
 final class SwitchedHaproxy implements AutoCloseable {

@@ -18,7 +18,7 @@ import org.bolabaden.outrider.fuzz.LinesGrammar;
 import org.bolabaden.outrider.fuzz.Output;
 import org.bolabaden.outrider.fuzz.Reading;
 import org.bolabaden.outrider.fuzz.Target;
-import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.events.Event;
 
 /** What HAProxy answers: at its runtime socket, at its master's, and when it is asked to check a file. */
 public final class HostileReplies {

@@ -15,8 +15,8 @@ import org.bolabaden.outrider.apply.haproxy.desired.HaproxyConfigLocator;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.EventSink;
 
 /** A real HAProxy and an applier that drives it, whose events are recorded. Closing stops both. */
 public final class DrivenHaproxy implements AutoCloseable {

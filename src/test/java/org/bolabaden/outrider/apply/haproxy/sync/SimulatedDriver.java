@@ -25,7 +25,7 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServerPlan;
-import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.events.EventSink;
 import org.bolabaden.outrider.support.process.ProcessRunner;
 
 /** All that talks to one HAProxy, the product's own, in a time and over sockets that are simulated. */

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.apply.haproxy.Plans;
 import org.bolabaden.outrider.apply.haproxy.desired.HaproxyConfigLocator;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
-import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.events.Cause;
 
 /**
  * A real HAProxy with the backend {@code pool} and a {@code server-state-file}, to which a test applies plans step by

@@ -33,9 +33,9 @@ import org.bolabaden.outrider.fleet.peers.PeerRequestSender;
 import org.bolabaden.outrider.fleet.peers.Peers;
 import org.bolabaden.outrider.health.drain.LocalDrains;
 import org.bolabaden.outrider.health.verdicts.AllBackendsHealthSummary;
-import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.files.DirectoryListing;
-import org.bolabaden.outrider.support.observe.Event;
 
 /**
  * A node with real files, and with the product's stages for the registry, the replication and the membership. Calls

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.traefik.model.LabelConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
-import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.events.Cause;
 import org.junit.jupiter.api.Test;
 
 class AuthMisconfigurationsTest {

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.health.sentinel.PrimaryTracker;
 import org.bolabaden.outrider.health.sentinel.PrimaryWarnings;
-import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.events.Event;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

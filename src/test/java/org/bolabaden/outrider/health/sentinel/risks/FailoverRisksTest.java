@@ -27,7 +27,7 @@ import org.bolabaden.outrider.health.sentinel.replies.SentinelReplicaReply;
 import org.bolabaden.outrider.health.sentinel.replies.WriteRefusalConditions;
 import org.bolabaden.outrider.health.sentinel.sessions.RedisConnectionStatus;
 import org.bolabaden.outrider.health.sentinel.sessions.SentinelFailoverReadiness;
-import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.events.Cause;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -19,7 +19,7 @@ import org.bolabaden.outrider.blackbox.Pki;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.report.notify.NotificationLine;
 import org.bolabaden.outrider.report.notify.NotificationMessage;
-import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.process.FreePorts;
 import org.bolabaden.outrider.support.process.RunningServer;
 import org.junit.jupiter.api.AfterEach;

@@ -26,10 +26,10 @@ import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Sele
 import org.bolabaden.outrider.fleet.peers.AlertDeliveryReport;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.report.overview.LatestOverview;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.EventJson;
-import org.bolabaden.outrider.support.observe.EventLog;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.EventJson;
+import org.bolabaden.outrider.support.events.EventLog;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -18,8 +18,8 @@ import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Mail
 import org.bolabaden.outrider.report.notify.NotificationLine;
 import org.bolabaden.outrider.report.notify.NotificationMessage;
 import org.bolabaden.outrider.report.notify.WebhookBody;
+import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.names.Endpoint;
-import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.secret.LoginCredentials;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.AutoClose;

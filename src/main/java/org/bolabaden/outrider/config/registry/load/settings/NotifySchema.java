@@ -22,10 +22,10 @@ import org.bolabaden.outrider.config.registry.yaml.Schema;
 import org.bolabaden.outrider.config.registry.yaml.SpellingSuggester;
 import org.bolabaden.outrider.config.registry.yaml.ValueWithPosition;
 import org.bolabaden.outrider.config.registry.yaml.YamlDecodeCursor;
-import org.bolabaden.outrider.support.observe.AlertType;
+import org.bolabaden.outrider.support.events.AlertType;
+import org.bolabaden.outrider.support.events.Event.Level;
+import org.bolabaden.outrider.support.events.EventNames;
 import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
-import org.bolabaden.outrider.support.observe.Event.Level;
-import org.bolabaden.outrider.support.observe.EventNames;
 
 /** Describes {@code notify:}, the list of the receivers of notifications. */
 final class NotifySchema {

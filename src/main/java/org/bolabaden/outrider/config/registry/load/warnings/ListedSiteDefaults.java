@@ -9,7 +9,7 @@ import org.bolabaden.outrider.config.registry.load.services.OwnTemplate;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.support.cause.ClosedByDefault;
+import org.bolabaden.outrider.support.events.ClosedByDefault;
 
 /** What the defaults close for the HTTP services of services.yaml, as far as the files show it. */
 public final class ListedSiteDefaults {

@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.PeerList;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.support.cause.ClosedByDefault;
+import org.bolabaden.outrider.support.events.ClosedByDefault;
 
 /** Says what a node refuses because watcher.yaml names no token. Pure. */
 public final class MissingTokenRules {

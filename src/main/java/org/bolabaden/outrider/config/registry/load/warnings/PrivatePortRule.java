@@ -9,7 +9,7 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.settings.TcpBindAddresses;
 import org.bolabaden.outrider.config.registry.values.AddressRange;
-import org.bolabaden.outrider.support.cause.ClosedByDefault;
+import org.bolabaden.outrider.support.events.ClosedByDefault;
 
 /**
  * A port that does not say {@code public} refuses clients with a public address. This names such ports where {@code

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.support.cause.ClosedByDefault;
+import org.bolabaden.outrider.support.events.ClosedByDefault;
 
 /** Lists what the defaults close, as far as the files show it, for {@code lint} and {@code status}. */
 public final class SafeDefaults {

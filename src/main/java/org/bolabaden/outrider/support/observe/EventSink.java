@@ -1,8 +1,0 @@
-package org.bolabaden.outrider.support.observe;
-
-/** Takes events; never blocks and never throws, so that any thread may report. */
-@FunctionalInterface
-public interface EventSink {
-    /** Records that the event happened now. */
-    void emit(Event event);
-}
