@@ -281,7 +281,6 @@ class ArchitectureTest {
         ArchRuleDefinition.noClasses()
                 .that()
                 .resideInAnyPackage(
-                        ROOT + "support.events",
                         ROOT + "health.verdicts..",
                         ROOT + "fleet.ownership..",
                         ROOT + "fleet.holders..",

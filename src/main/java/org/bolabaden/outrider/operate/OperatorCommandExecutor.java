@@ -18,6 +18,7 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainImpact;
 import org.bolabaden.outrider.health.drain.DrainManager;
+import org.bolabaden.outrider.health.drain.DrainPurpose;
 import org.bolabaden.outrider.health.drain.DrainRefusedException;
 import org.bolabaden.outrider.health.drain.DrainRequest;
 import org.bolabaden.outrider.health.drain.DrainTarget;
@@ -158,7 +159,7 @@ public final class OperatorCommandExecutor {
         precheck.check(target, request.forced(), unsafe);
         MissingKeyWarnings missing = new MissingKeyWarnings(configuration.settings(), configuration.services());
         // A redeploy goes on, since without its drain even more requests would fail.
-        if (!request.forced() && !request.reason().equals(Optional.of(DrainRequest.REDEPLOY))) {
+        if (!request.forced() && !request.purpose().redeploy()) {
             Optional<String> unshared = missing.refusalOfDrain();
             if (unshared.isPresent()) {
                 throw new DrainRefusedException(
@@ -306,7 +307,7 @@ public final class OperatorCommandExecutor {
     /** Ends the drains of the tcp services that were closed with the site. */
     private void openPorts(String site) {
         drainManager.inForce().all().stream()
-                .filter(drain -> drain.reason().equals(Optional.of(MaintenancePageSettings.reasonOfPorts(site))))
+                .filter(drain -> drain.purpose().equals(DrainPurpose.ofPort(site)))
                 .forEach(drain -> drainManager.remove(drain.target()));
     }
 }

@@ -20,10 +20,13 @@ import org.bolabaden.outrider.health.verdicts.HealthEvents;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.events.EventSink;
+import org.bolabaden.outrider.support.events.Fault;
+import org.bolabaden.outrider.support.events.Faults;
 
 /** Reports what becomes of backends and services as events: at their usual level, or muted with the reason. */
 public final class HealthEventReporter implements Stage {
     private final EventSink events;
+    private final Faults panics;
     private final Supplier<Registry> registry;
     private final Supplier<Drains> drains;
     private final Supplier<Set<ServiceName>> ended;
@@ -42,6 +45,7 @@ public final class HealthEventReporter implements Stage {
             HealthTracker health,
             InstantSource clock) {
         this.events = events;
+        this.panics = new Faults(events);
         this.registry = registry;
         this.drains = drains;
         this.ended = ended;
@@ -101,25 +105,17 @@ public final class HealthEventReporter implements Stage {
                 .reason("still down since " + verdict.since() + ", no longer muted: " + verdict.reason());
     }
 
-    /**
-     * Emits an event for each service that entered or left panic mode, in which so few backends are up that those that
-     * are down get requests too.
-     */
-    public void planned(Plan before, Plan after) {
-        after.services().forEach((name, service) -> {
-            ServicePlan was = before.services().get(name);
-
-            boolean panicked = was != null && was.panic().isPresent();
-            if (panicked != service.panic().isPresent()) {
-                Event event = service.panic()
-                        .map(why -> Event.warn("panic")
-                                .reason(why + "; in panic mode, backends that are"
-                                        + " down get traffic as if they were up"))
-                        .orElseGet(() -> Event.info("panic_ended").reason("health check results apply again"))
-                        .service(name);
-                events.emit(service.allMuted().map(event::muted).orElse(event));
-            }
-        });
+    /** Reports the services in panic mode, in which so few backends are up that those that are down get requests too. */
+    public void planned(Plan plan) {
+        panics.set(plan.services().values().stream()
+                .flatMap(service -> service
+                        .panic()
+                        .map(why -> Fault.of(Event.warn("panic")
+                                .service(service.service().name())
+                                .reason(why + "; in panic mode, backends that are down get traffic as if they were up")
+                                .mutedBy(service.allMuted())))
+                        .stream())
+                .toList());
     }
 
     /** Reports the weights that have changed, once the plan is in force. Any thread may call it. */

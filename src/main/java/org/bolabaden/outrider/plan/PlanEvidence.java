@@ -5,7 +5,7 @@ import org.bolabaden.outrider.health.weights.ReducedWeight;
 /** Gives the reason for a server's plan without the words that tell the plan as a fact, as a dry run needs it. Pure. */
 public final class PlanEvidence {
     /** The beginning of the evidence against a server whose clients' requests fail. */
-    public static final String ERRORS = "errors: ";
+    private static final String ERRORS = "errors: ";
 
     private PlanEvidence() {}
 

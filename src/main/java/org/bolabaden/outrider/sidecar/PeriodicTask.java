@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.Stage;
-import org.bolabaden.outrider.support.files.FailedWriteRetrier;
+import org.bolabaden.outrider.support.events.EventLog;
 import org.bolabaden.outrider.support.observe.TimerCoalescer;
 import org.bolabaden.outrider.support.process.ResidentMemoryTrimmer;
 
@@ -32,17 +33,16 @@ final class PeriodicTask implements Stage {
         this.work = work;
     }
 
-    /**
-     * Returns the task that repeats failed writes until the disk takes them. It starts no thread while no write has
-     * failed.
-     */
-    static PeriodicTask retryWrites(Vertx vertx, List<FailedWriteRetrier> writers) {
+    /** Returns the task that tries again whatever could not be done. It starts no thread while there is no such fault. */
+    static PeriodicTask retry(Vertx vertx, EventLog log) {
+        Supplier<List<Runnable>> retries =
+                () -> log.faults().flatMap(fault -> fault.retry().stream()).toList();
         return new PeriodicTask(
                 vertx,
                 Duration.ofSeconds(2),
                 Duration.ofSeconds(2),
-                () -> writers.stream().anyMatch(FailedWriteRetrier::hasFailedWrite),
-                () -> writers.forEach(FailedWriteRetrier::retryFailedWrite));
+                () -> !retries.get().isEmpty(),
+                () -> retries.get().forEach(Runnable::run));
     }
 
     /**

@@ -94,7 +94,7 @@ final class PlanLoop {
             return;
         }
         features.tell(listener -> listener.onPlan(update));
-        healthEvents.planned(latestPlan.plan(), update.plan());
+        healthEvents.planned(update.plan());
         if (localHaproxy.actual().isEmpty()) {
             // A HAProxy that answers has its weights reported when it has taken them.
             healthEvents.weighed(update.plan(), () -> BackendsReceivingTraffic.SILENT);

@@ -15,17 +15,14 @@ import java.util.List;
 import org.bolabaden.outrider.apply.haproxy.HaproxySyncStage;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.load.RegistryWatcher;
-import org.bolabaden.outrider.config.registry.running.RegistryReloader;
 import org.bolabaden.outrider.config.registry.running.SecretFileWarnings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.health.drain.DrainManager;
 import org.bolabaden.outrider.health.outliers.OutlierDetectionStage;
 import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
 import org.bolabaden.outrider.health.sentinel.PrimaryTrackingStage;
 import org.bolabaden.outrider.plan.HealthEventReporter;
 import org.bolabaden.outrider.report.history.HistoryRecordingStage;
 import org.bolabaden.outrider.report.stages.OverviewStage;
-import org.bolabaden.outrider.report.stages.StageFailureTracker;
 import org.bolabaden.outrider.report.statuspage.PublicStatusServer;
 import org.bolabaden.outrider.support.events.EventJson;
 import org.bolabaden.outrider.support.events.EventLog;
@@ -73,13 +70,7 @@ final class SidecarWiring {
         return events;
     }
 
-    @Produces
-    @Singleton
-    static StageFailureTracker failures(EventLog events, @WithCaching Provider<StageLifecycle> lifecycle) {
-        return new StageFailureTracker(events, () -> lifecycle.get().heartbeats());
-    }
-
-    /** The witnesses and the tracker of failures are asked for here, so that they also see the faults that the start finds. */
+    /** The witnesses are asked for here, so that they also see the faults that the start finds. */
     @Produces
     @Singleton
     static StageContext context(
@@ -88,8 +79,7 @@ final class SidecarWiring {
             MeterRegistry meters,
             @Identifier(BackgroundVertxProducer.NAME) Vertx vertx,
             Vertx httpVertx,
-            @All List<Feature.Witness> witnesses,
-            StageFailureTracker failures) {
+            @All List<Feature.Witness> witnesses) {
         return new StageContext(launch.settings, Clock.systemUTC(), events, meters, vertx, httpVertx);
     }
 
@@ -106,14 +96,11 @@ final class SidecarWiring {
     static StageLifecycle.Order order(
             StageContext context,
             Features features,
-            StageFailureTracker failures,
             HaproxyStages haproxy,
             HealthCheckStages checks,
             HealthEventReporter healthEvents,
             PrimaryTrackingStage primaries,
             OutlierDetectionStage outliers,
-            DrainManager drains,
-            RegistryReloader registry,
             RegistryWatcher watcher,
             HistoryRecordingStage history,
             OverviewStage overview) {
@@ -121,8 +108,7 @@ final class SidecarWiring {
         HeapTrimmer heap = HeapTrimmer.ofThisProcess();
         YoungGenerationSizer young = YoungGenerationSizer.ofThisProcess();
         List<Stage> all = new ArrayList<>(features.stages(true).toList());
-        all.addAll(List.of(
-                failures, young, PeriodicTask.shrinkYoung(vertx, young), heap, PeriodicTask.trimHeap(vertx, heap)));
+        all.addAll(List.of(young, PeriodicTask.shrinkYoung(vertx, young), heap, PeriodicTask.trimHeap(vertx, heap)));
         all.add(new FullCollectionLimit());
         haproxy.applier().ifPresent(all::add);
         all.addAll(List.of(checks.health, healthEvents, primaries, haproxy.feedback()));
@@ -132,7 +118,7 @@ final class SidecarWiring {
         haproxy.applier().map(HaproxySyncStage::passiveChecks).ifPresent(all::add);
         all.add(outliers);
         features.stages(false).forEach(all::add);
-        all.add(PeriodicTask.retryWrites(vertx, List.of(drains, registry)));
+        all.add(PeriodicTask.retry(vertx, context.events()));
         all.add(new SecretFileWarnings(context.stateDirectory(), context.events()));
         all.addAll(List.of(watcher, history, overview, PeriodicTask.releasePages(vertx)));
         all.add(new PublicStatusServer(context.httpVertx(), history, context.events()));

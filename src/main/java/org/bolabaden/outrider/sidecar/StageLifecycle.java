@@ -3,10 +3,14 @@ package org.bolabaden.outrider.sidecar;
 import jakarta.inject.Singleton;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Configuration;
@@ -156,11 +160,19 @@ public final class StageLifecycle {
         }
     }
 
-    /** Returns the faults that the stages report as a {@link DiagnosticsProvider}. */
+    /** Returns the causes of the stages' faults, each once, and those of each {@link DiagnosticsProvider}. */
     List<Cause> causes(Instant now) {
-        return all.stream()
-                .flatMap(stage ->
-                        stage instanceof DiagnosticsProvider source ? source.causes(now).stream() : Stream.empty())
+        Map<String, Cause> byKey = new TreeMap<>();
+        eventLog.faults()
+                .flatMap(fault -> fault.cause().stream())
+                .forEach(cause ->
+                        byKey.merge(cause.key(), cause, BinaryOperator.minBy(Comparator.comparing(Cause::why))));
+        return Stream.concat(
+                        byKey.values().stream(),
+                        all.stream()
+                                .flatMap(stage -> stage instanceof DiagnosticsProvider source
+                                        ? source.causes(now).stream()
+                                        : Stream.empty()))
                 .toList();
     }
 

@@ -4,11 +4,13 @@ import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.events.EventSink;
-import org.bolabaden.outrider.support.events.FaultTracker;
+import org.bolabaden.outrider.support.events.Fault;
+import org.bolabaden.outrider.support.events.Faults;
 import org.bolabaden.outrider.support.internals.VertxLoops;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.bolabaden.outrider.support.observe.ThreadHealth;
@@ -28,14 +30,11 @@ final class ThreadWatchdog implements AutoCloseable {
     private static final String PROBE_LOOP = "probe";
 
     private final ThreadHealth threads;
-    private final EventSink events;
+
     private final List<EventLoop> loops;
     private final PeriodicWorker worker;
-    private final FaultTracker<String> reported = new FaultTracker<>();
+    private final Faults reported;
     private volatile Map<String, String> stuck = Map.of();
-
-    // Only the watchdog's thread uses this field.
-    private Map<String, String> suspected = Map.of();
 
     /** Watches an event loop. A loop has no heartbeat of its own, so it is given a task and must run it in time. */
     private static final class EventLoop {
@@ -72,7 +71,7 @@ final class ThreadWatchdog implements AutoCloseable {
      */
     ThreadWatchdog(ThreadHealth threads, EventSink events, Map<String, Vertx> loops) {
         this.threads = threads;
-        this.events = events;
+        this.reported = new Faults(events);
         this.loops = loops.entrySet().stream()
                 .map(loop -> new EventLoop(loop.getKey(), loop.getValue()))
                 .toList();
@@ -106,23 +105,19 @@ final class ThreadWatchdog implements AutoCloseable {
         }
         // A thread counts as stuck only when it is found so twice, because after a suspension of the machine all
         // threads seem stuck.
+        reported.set(found.entrySet().stream()
+                .map(thread -> Fault.of(Event.error("thread_stuck")
+                                .about("thread " + thread.getKey())
+                                .reason("thread " + thread.getKey() + " " + thread.getValue()))
+                        .inARow(2))
+                .toList());
         Map<String, String> now = new TreeMap<>(found);
-        now.keySet().retainAll(suspected.keySet());
-        suspected = found;
-        reportChanges(now);
+        now.keySet()
+                .removeIf(name -> reported.present().stream()
+                        .noneMatch(fault -> fault.event().subject().equals(Optional.of("thread " + name))));
         stuck = Map.copyOf(now);
         boolean calm = found.isEmpty() && loops.stream().noneMatch(loop -> loop.late);
         return TimerCoalescer.pause(calm ? INTERVAL.multipliedBy(2) : INTERVAL);
-    }
-
-    private void reportChanges(Map<String, String> now) {
-        FaultTracker.Changes<String> changes = reported.update(now.keySet());
-        for (String name : changes.begun()) {
-            events.emit(Event.error("thread_stuck").reason("thread " + name + " " + now.get(name)));
-        }
-        for (String name : changes.ended()) {
-            events.emit(Event.info("thread_unstuck").reason("thread " + name + " is running again"));
-        }
     }
 
     @Override

@@ -19,6 +19,7 @@ import org.bolabaden.outrider.fleet.traefik.model.LabelConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 import org.bolabaden.outrider.health.drain.Drain;
+import org.bolabaden.outrider.health.drain.DrainPurpose;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.drain.MaintenancePageSettings;
@@ -76,7 +77,8 @@ final class CaseFacts {
                 Optional.empty(),
                 true,
                 new NodeName("node1"),
-                Optional.of(closure)));
+                Optional.of(closure),
+                DrainPurpose.NONE));
     }
 
     private void promote(BackendId backend, Instant now) {

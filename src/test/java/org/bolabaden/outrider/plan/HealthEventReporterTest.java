@@ -133,15 +133,14 @@ class HealthEventReporterTest {
 
     @Test
     void aPanicIsToldAtItsEdgesAndMutedLikeTheRest() {
-        reports.planned(plan(Optional.empty(), Map.of()), plan(Optional.of("0 of 1"), Map.of()));
-        reports.planned(plan(Optional.of("0 of 1"), Map.of()), plan(Optional.of("0 of 1"), Map.of()));
-        reports.planned(
-                plan(Optional.of("0 of 1"), Map.of()), plan(Optional.empty(), Map.of(CHILD.id(), "maintenance")));
+        reports.planned(plan(Optional.of("0 of 1"), Map.of()));
+        reports.planned(plan(Optional.of("0 of 1"), Map.of()));
+        reports.planned(plan(Optional.empty(), Map.of(CHILD.id(), "maintenance")));
 
         assertThat(told())
                 .containsExactly(
                         "WARN panic 0 of 1; in panic mode, backends that are down get traffic as if they were up",
-                        "INFO panic_ended muted: maintenance; health check results apply again");
+                        "INFO panic_ended health check results apply again");
         assertThat(events).extracting(Event::level).containsExactly(Level.WARN, Level.INFO);
     }
 

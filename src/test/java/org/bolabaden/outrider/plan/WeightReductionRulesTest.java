@@ -46,7 +46,8 @@ class WeightReductionRulesTest {
 
     @Test
     void theReasonAndTheMetricsCallARestingServerResting() throws IOException {
-        ReducedWeight share = new ReducedWeight(new Percent(5), "slow", Optional.of(Duration.ofMillis(50)));
+        ReducedWeight share = new ReducedWeight(
+                new Percent(5), "slow", Optional.of(Duration.ofMillis(50)), ReducedWeight.Ground.SLOW);
         Situation situation = new Situation().up(SLOW, OTHER).lowered(SLOW, share);
         Plan plan = situation.decide().plan();
         ByteArrayOutputStream scraped = new ByteArrayOutputStream();

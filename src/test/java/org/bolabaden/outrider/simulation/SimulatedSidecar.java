@@ -294,7 +294,7 @@ public final class SimulatedSidecar {
         if (change.byTime() && planned.filter(change::sameAs).isPresent()) {
             return;
         }
-        reports.planned(planned.map(PlanToApply::plan).orElse(Plan.EMPTY), change.plan());
+        reports.planned(change.plan());
         OutputUpdateLoop.Input next = new OutputUpdateLoop.Input(
                 change.running().settings(),
                 change.running().registry().version(),

@@ -12,6 +12,7 @@ import org.bolabaden.outrider.apply.proxyfiles.ProxyFileWriter;
 import org.bolabaden.outrider.config.registry.settings.CertificatePaths;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.support.events.Fault;
 import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
 import org.bolabaden.outrider.support.files.FileErrorMessages;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -55,8 +56,8 @@ final class CertificateDeployer {
     }
 
     /** Gives the certificates to the proxies, and returns the faults. What failed is retried in the next call. */
-    List<CertificateFault> deliver(List<CertificateWithKey> certificates) {
-        List<CertificateFault> faults = new ArrayList<>();
+    List<Fault> deliver(List<CertificateWithKey> certificates) {
+        List<Fault> faults = new ArrayList<>();
         if (!certificates.equals(written) || nextComparison.hasPassed()) {
             traefikOutput
                     .flatMap(output -> write(
@@ -76,21 +77,20 @@ final class CertificateDeployer {
         return faults;
     }
 
-    private static Optional<CertificateFault> write(
-            String proxy, Path directory, FailureReportingStateWriter.Writing writing) {
+    private static Optional<Fault> write(String proxy, Path directory, FailureReportingStateWriter.Writing writing) {
         try {
             writing.write();
             return Optional.empty();
         } catch (IOException failed) {
-            return Optional.of(new CertificateFault(
+            return Optional.of(CertificateFault.of(
                     directory.toString(),
                     "The certificates for " + proxy + " cannot be written",
                     FileErrorMessages.describe(failed),
-                    "Outrider's user must be able to write " + directory + ", and the proxy's user to read it."));
+                    "Let Outrider's user write " + directory + ", and the proxy's user read it."));
         }
     }
 
-    private Optional<CertificateFault> updateHaproxy(List<CertificateWithKey> certificates) {
+    private Optional<Fault> updateHaproxy(List<CertificateWithKey> certificates) {
         Optional<Loaded> now = worker.get().map(pid -> new Loaded(certificates, pid));
         if (haproxy.isEmpty() || socket.isEmpty() || now.isEmpty() || now.equals(loaded)) {
             return Optional.empty();
@@ -101,7 +101,7 @@ final class CertificateDeployer {
             loaded = now;
             return Optional.empty();
         } catch (IOException failed) {
-            return Optional.of(new CertificateFault(
+            return Optional.of(CertificateFault.of(
                     "haproxy.socket",
                     "HAProxy rejects a certificate",
                     String.valueOf(failed.getMessage()),

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
 import org.bolabaden.outrider.fleet.certificates.UnusableCertificateException;
+import org.bolabaden.outrider.support.events.Fault;
 import org.bolabaden.outrider.support.files.FileErrorMessages;
 import org.bolabaden.outrider.support.secret.RegularFileReader;
 import org.bolabaden.outrider.support.secret.SecretFile;
@@ -34,8 +35,8 @@ final class CertificateImportReader {
     private Optional<ImportDirectoryListing> seen = Optional.empty();
     private Optional<ImportDirectoryListing> read = Optional.empty();
     private Map<CertificateWithKey, Path> found = Map.of();
-    private List<CertificateFault> faults = List.of();
-    private List<CertificateFault> early = List.of();
+    private List<Fault> faults = List.of();
+    private List<Fault> early = List.of();
 
     /**
      * Creates the reader without looking at the directory.
@@ -60,11 +61,11 @@ final class CertificateImportReader {
         early = found.entrySet().stream()
                 .filter(entry ->
                         entry.getKey().metadata().notBefore().isAfter(now.plus(CertificateRanking.CLOCK_SLACK)))
-                .map(entry -> new CertificateFault(
+                .map(entry -> CertificateFault.of(
                         entry.getValue().toString(),
                         entry.getValue() + " is not imported yet",
                         "its validity begins at " + entry.getKey().metadata().notBefore(),
-                        "Outrider imports it then. If that time has passed, set this machine's clock."))
+                        "Set this machine's clock if that time has passed. Otherwise Outrider imports it then."))
                 .toList();
         return found.keySet().stream()
                 .filter(certificate -> !certificate.metadata().notBefore().isAfter(now))
@@ -76,7 +77,7 @@ final class CertificateImportReader {
         return !seen.equals(read);
     }
 
-    List<CertificateFault> faults() {
+    List<Fault> faults() {
         return Stream.concat(faults.stream(), early.stream()).toList();
     }
 
@@ -107,8 +108,8 @@ final class CertificateImportReader {
                 .toList();
     }
 
-    private static CertificateFault notImported(Path file, String why) {
-        return new CertificateFault(
+    private static Fault notImported(Path file, String why) {
+        return CertificateFault.of(
                 file.toString(),
                 file + " is not imported",
                 why,

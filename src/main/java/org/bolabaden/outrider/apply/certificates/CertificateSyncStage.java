@@ -3,7 +3,6 @@ package org.bolabaden.outrider.apply.certificates;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -20,8 +19,9 @@ import org.bolabaden.outrider.fleet.certificates.NodeCertificateInventory;
 import org.bolabaden.outrider.fleet.certificates.PeerCertificateSource;
 import org.bolabaden.outrider.fleet.certificates.PeerCertificateStatus;
 import org.bolabaden.outrider.support.events.Cause;
-import org.bolabaden.outrider.support.events.DiagnosticsProvider;
 import org.bolabaden.outrider.support.events.EventSink;
+import org.bolabaden.outrider.support.events.Fault;
+import org.bolabaden.outrider.support.events.Faults;
 import org.bolabaden.outrider.support.files.FileErrorMessages;
 import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
 
@@ -29,7 +29,7 @@ import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
  * Keeps the certificates of the fleet on this node while {@code certificates:} is set. Without it, the stage has no
  * thread.
  */
-public final class CertificateSyncStage implements Stage, FleetCertificateRepository, DiagnosticsProvider {
+public final class CertificateSyncStage implements Stage, FleetCertificateRepository {
     private final CertificateSyncWorker.Context context;
     private final Runnable reportListener;
     private final Runnable orderer;
@@ -63,7 +63,7 @@ public final class CertificateSyncStage implements Stage, FleetCertificateReposi
                 () -> registry.map(TlsHostNames::of).orElse(Set.of()),
                 haproxyWorker,
                 this::changed,
-                new CertificateFaultTracker(events),
+                new Faults(events),
                 events,
                 clock);
     }
@@ -98,7 +98,7 @@ public final class CertificateSyncStage implements Stage, FleetCertificateReposi
      * Deletes Traefik's certificate file, because a certificate in it keeps Traefik's own resolver from ordering, even
      * after it has expired.
      */
-    private List<CertificateFault> removeTraefikFile(NodeSettings next) {
+    private List<Fault> removeTraefikFile(NodeSettings next) {
         Optional<Path> traefikOutput = CertificatePaths.traefikOutput(next)
                 .filter(output -> Files.exists(CertificatePaths.traefikFileBeside(output)));
         try {
@@ -107,7 +107,7 @@ public final class CertificateSyncStage implements Stage, FleetCertificateReposi
             }
             return List.of();
         } catch (IOException failed) {
-            return List.of(new CertificateFault(
+            return List.of(CertificateFault.of(
                     CertificatePaths.TRAEFIK_FILE,
                     "Traefik still has Outrider's certificates, which Outrider no longer renews",
                     FileErrorMessages.describe(failed),
@@ -167,13 +167,8 @@ public final class CertificateSyncStage implements Stage, FleetCertificateReposi
         }
     }
 
-    public List<CertificateFault> faults() {
-        return context.faults().current();
-    }
-
-    @Override
-    public List<Cause> causes(Instant now) {
-        return context.faults().causes(now);
+    public List<Cause> faults() {
+        return context.faults().causes();
     }
 
     @Override

@@ -17,6 +17,8 @@ import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
 import org.bolabaden.outrider.fleet.certificates.PeerCertificateSource;
 import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.events.EventSink;
+import org.bolabaden.outrider.support.events.Fault;
+import org.bolabaden.outrider.support.events.Faults;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
 
@@ -50,7 +52,7 @@ final class CertificateSyncWorker implements AutoCloseable {
             Supplier<Set<String>> hosts,
             Supplier<Optional<Long>> haproxyWorker,
             Runnable changed,
-            CertificateFaultTracker faults,
+            Faults faults,
             EventSink events,
             InstantSource clock) {}
 
@@ -88,18 +90,18 @@ final class CertificateSyncWorker implements AutoCloseable {
                 .forEach(certificate -> store.take(certificate, now)));
         fetcher.fetch(worthKeeping, now);
         store.retain(worthKeeping);
-        List<CertificateFault> faults = new ArrayList<>(deliver(now));
+        List<Fault> faults = new ArrayList<>(deliver(now));
         faults.addAll(fetcher.faults());
         imports.ifPresent(reader -> faults.addAll(reader.faults()));
         context.faults().set(faults);
         return imports.filter(CertificateImportReader::isChanging).isPresent() ? UNTIL_FILES_SETTLE : PAUSE;
     }
 
-    private List<CertificateFault> deliver(Instant now) {
+    private List<Fault> deliver(Instant now) {
         List<CertificateWithKey> all = store.all();
         List<CertificateMetadata> metadata =
                 all.stream().map(CertificateWithKey::metadata).toList();
-        List<CertificateFault> faults = deployer.deliver(all.stream()
+        List<Fault> faults = deployer.deliver(all.stream()
                 .filter(certificate -> CertificateRetentionPolicy.isServed(certificate.metadata(), metadata, now))
                 .toList());
         if (!metadata.equals(announced)) {

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.support.events.Fault;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
 /**
@@ -25,7 +26,7 @@ record IncompleteImportFinder(Path top, Map<Path, ParsedPem> files, CertificateK
      *
      * @param hasKnownRoot tells whether clients are known to trust the certificate's issuer itself
      */
-    List<CertificateFault> withoutChain(Predicate<X509Certificate> hasKnownRoot, Instant now) {
+    List<Fault> withoutChain(Predicate<X509Certificate> hasKnownRoot, Instant now) {
         return matcher.found().stream()
                 .filter(certificate -> certificate.chain().size() == 1
                         && !certificate.metadata().isExpired(now))
@@ -42,11 +43,11 @@ record IncompleteImportFinder(Path top, Map<Path, ParsedPem> files, CertificateK
                 .anyMatch(root -> CertificateValidator.isSignedBy(leaf, root));
     }
 
-    private CertificateFault lacksIssuer(CertificateWithKey certificate) {
+    private Fault lacksIssuer(CertificateWithKey certificate) {
         Path file = matcher.fileOf(certificate);
         String issuer = PrintableText.line(
                 certificate.chain().getFirst().getIssuerX500Principal().getName(), MAX_NAME);
-        return new CertificateFault(
+        return CertificateFault.of(
                 file.toString(),
                 file + " is served without its chain",
                 "no file has the certificate of its issuer '" + issuer + "', so curl and many other clients refuse it",

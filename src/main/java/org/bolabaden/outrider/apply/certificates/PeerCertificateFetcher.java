@@ -18,6 +18,7 @@ import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
 import org.bolabaden.outrider.fleet.certificates.PeerCertificateSource;
 import org.bolabaden.outrider.fleet.certificates.PeerCertificateStatus;
 import org.bolabaden.outrider.fleet.certificates.UnusableCertificateException;
+import org.bolabaden.outrider.support.events.Fault;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
@@ -102,17 +103,17 @@ final class PeerCertificateFetcher {
     }
 
     /** Returns one fault for each peer from which fetching keeps failing. */
-    List<CertificateFault> faults() {
-        Map<NodeName, CertificateFault> byPeer = new TreeMap<>();
+    List<Fault> faults() {
+        Map<NodeName, Fault> byPeer = new TreeMap<>();
         failed.forEach((candidate, last) -> {
             if (last.times() >= FAILURES_TO_REPORT) {
                 byPeer.putIfAbsent(
                         candidate.peer(),
-                        new CertificateFault(
+                        CertificateFault.of(
                                 "certificates of " + candidate.peer(),
                                 "This node cannot fetch a certificate from " + candidate.peer(),
                                 candidate.certificate().names() + ": " + last.why(),
-                                "Both nodes need the same long token in peers.token_file, and must reach each other's api.listen."));
+                                "Give both nodes the same long token in peers.token_file, and let them reach each other's api.listen."));
             }
         });
         return List.copyOf(byPeer.values());

@@ -191,15 +191,13 @@ public final class HaproxySyncStage implements Stage, DiagnosticsProvider {
 
     @Override
     public List<Cause> causes(Instant now) {
-        Optional<Cause> ofSocket = reconcileLoop
-                .socketFault()
-                .filter(this::isError)
-                .map(fault -> SocketAdminAccessStatus.cause(fault, now));
+        Optional<Cause> ofSocket =
+                reconcileLoop.socketFault().filter(this::isError).map(fault -> SocketAdminAccessStatus.cause(fault));
         // A socket that refuses changes causes differences whose own remedies would not help.
         return Stream.concat(
-                        reconcileLoop.withheld().map(changes -> changes.note(now)).stream(),
+                        reconcileLoop.withheld().map(changes -> changes.note()).stream(),
                         ofSocket.map(Stream::of)
-                                .orElseGet(() -> Stream.concat(differences(now), sessionCloser.cause(now).stream())))
+                                .orElseGet(() -> Stream.concat(differences(), sessionCloser.cause().stream())))
                 .toList();
     }
 
@@ -270,10 +268,10 @@ public final class HaproxySyncStage implements Stage, DiagnosticsProvider {
     }
 
     /** Returns what differs between services.yaml and a hand-written haproxy.cfg. */
-    private Stream<Cause> differences(Instant now) {
+    private Stream<Cause> differences() {
         return Stream.concat(
-                Stream.concat(files.tooLarge(now).stream(), managed().causes(now)),
-                reconcileLoop.snapshot().stream().flatMap(snapshot -> ConfigMismatchWarnings.of(snapshot, now)));
+                Stream.concat(files.tooLarge().stream(), managed().causes()),
+                reconcileLoop.snapshot().stream().flatMap(snapshot -> ConfigMismatchWarnings.of(snapshot)));
     }
 
     /** Returns the source of HAProxy's traffic metrics for the plan's services. */

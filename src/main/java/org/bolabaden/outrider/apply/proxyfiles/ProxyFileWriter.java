@@ -260,14 +260,13 @@ public final class ProxyFileWriter implements Stage, DiagnosticsProvider, Router
     @Override
     public List<Cause> causes(Instant now) {
         return routersFault.stream()
-                .map(why -> Cause.ofConfiguration(
+                .map(why -> Cause.of(
                         CauseKind.ROUTERS,
                         "",
                         "Outrider cannot update its Traefik routers for node-to-node checks, ACME"
                                 + " challenges and TLS passthrough",
                         why,
-                        "Let Outrider write into Traefik's directory.",
-                        now))
+                        "Let Outrider write into Traefik's directory."))
                 .toList();
     }
 

@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,7 +18,8 @@ import org.bolabaden.outrider.support.events.Cause;
 import org.bolabaden.outrider.support.events.ClosedByDefault;
 import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.events.EventSink;
-import org.bolabaden.outrider.support.events.FaultTracker;
+import org.bolabaden.outrider.support.events.Fault;
+import org.bolabaden.outrider.support.events.Faults;
 import org.bolabaden.outrider.support.secret.FileOwnership;
 import org.bolabaden.outrider.support.secret.SecretFile;
 
@@ -32,12 +33,12 @@ final class OutputPermissions {
     private static final int GROUP_READS = 040;
     private static final int OTHERS_READ = 04;
 
-    private final EventSink events;
+    private final Faults faults;
     private final Map<Path, ClosedByDefault> closed = new ConcurrentHashMap<>();
-    private final FaultTracker<Path> leftOpen = new FaultTracker<>();
+    private final Map<Path, Fault> leftOpen = new HashMap<>();
 
     OutputPermissions(EventSink events) {
-        this.events = events;
+        this.faults = new Faults(events);
     }
 
     /** Returns what the user must know if the text has secrets, and neither the directory nor a mode 640 tells who may read them. */
@@ -81,23 +82,26 @@ final class OutputPermissions {
             if (closed.containsKey(output) && SecretFile.isExposed(output)) {
                 Files.setPosixFilePermissions(output, limit(output, Files.getPosixFilePermissions(output)));
             }
-            leftOpen.ends(output);
+            leftOpen.remove(output);
         } catch (IOException notOurs) {
             closed.remove(output);
-            if (!leftOpen.isPresent(output)) {
-                leftOpen.begins(output);
-                events.emit(Event.warn("secret_exposed")
-                        .reason(output + ": has secrets that everybody on this machine can read, and Outrider's user"
-                                + " may not change its mode; run chmod o-r on it"));
-            }
+            leftOpen.put(
+                    output,
+                    Fault.of(Event.warn("secret_exposed")
+                            .about(output)
+                            .reason(output
+                                    + ": has secrets that everybody on this machine can read, and Outrider's user"
+                                    + " may not change its mode; run chmod o-r on it")));
         }
     }
 
     void retain(Set<Path> outputs) {
         closed.keySet().retainAll(outputs);
+        leftOpen.keySet().retainAll(outputs);
+        faults.set(leftOpen.values());
     }
 
-    Stream<Cause> notes(Instant now) {
-        return closed.values().stream().map(one -> one.note(now));
+    Stream<Cause> notes() {
+        return closed.values().stream().map(one -> one.note());
     }
 }

@@ -2,7 +2,6 @@ package org.bolabaden.outrider.apply.render;
 
 import java.time.Instant;
 import java.util.Optional;
-import org.bolabaden.outrider.apply.render.text.ErrorText;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
@@ -11,20 +10,19 @@ import org.bolabaden.outrider.support.observe.LowerCaseEnum;
  *
  * @param reason one line with the cause of the state and the remedy; empty if none is needed
  * @param since when this state began
+ * @param event the name of the event that told of this state
  */
-public record OutputStatus(Template template, State state, Optional<String> reason, Instant since) {
-    static final String NOT_RUN = "HAProxy does not run this file";
+public record OutputStatus(
+        Template template, State state, Optional<String> reason, Instant since, Optional<String> event) {
 
     /** Returns true if the output has failed because the disk or the directory refused the file. */
     public boolean isUnwritable() {
-        return state == State.FAILED
-                && reason.filter(why -> why.contains(ErrorText.NOT_WRITTEN)).isPresent();
+        return event.equals(Optional.of("output_not_written"));
     }
 
     /** Returns true if HAProxy was started without this file, so that no reload loads it. */
     public boolean isNotRun() {
-        return state == State.PENDING
-                && reason.filter(why -> why.contains(NOT_RUN)).isPresent();
+        return event.equals(Optional.of("output_not_run"));
     }
 
     /** The state of an output, as the operator sees it. */

@@ -28,7 +28,8 @@ import org.bolabaden.outrider.support.events.Cause;
 import org.bolabaden.outrider.support.events.DiagnosticsProvider;
 import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.events.EventSink;
-import org.bolabaden.outrider.support.events.FaultTracker;
+import org.bolabaden.outrider.support.events.Fault;
+import org.bolabaden.outrider.support.events.Faults;
 import org.bolabaden.outrider.support.observe.ObservableValue;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
@@ -58,7 +59,7 @@ public final class OutputUpdateLoop implements Stage, DiagnosticsProvider {
 
     // Only the stage's thread uses these fields.
     private final TemplateModelBuilder.Kept models = new TemplateModelBuilder.Kept();
-    private final FaultTracker<String> loginFaults = new FaultTracker<>();
+    private final Faults loginFaults;
 
     // The fields below are guarded by the lock.
     private @Nullable Input input;
@@ -147,6 +148,7 @@ public final class OutputUpdateLoop implements Stage, DiagnosticsProvider {
         this.routerPlanner = routerPlanner;
         this.updater = updater;
         this.events = events;
+        this.loginFaults = new Faults(events);
         this.delivered = delivered;
         this.worker =
                 new PeriodicWorker("outputs", MAX_ROUND, Duration.ZERO, FOR_THE_ROUND, this::iterate, this::onFault);
@@ -239,7 +241,11 @@ public final class OutputUpdateLoop implements Stage, DiagnosticsProvider {
                         || status.state() != OutputStatus.State.LIVE
                 ? status
                 : new OutputStatus(
-                        status.template(), status.state(), Optional.of(String.join("; ", notes)), status.since());
+                        status.template(),
+                        status.state(),
+                        Optional.of(String.join("; ", notes)),
+                        status.since(),
+                        Optional.empty());
     }
 
     private void locked(Runnable change) {
@@ -267,11 +273,9 @@ public final class OutputUpdateLoop implements Stage, DiagnosticsProvider {
     }
 
     private void reportLoginFaults(Input now) {
-        List<String> faults = BasicAuthFile.faultsOf(now.services(), now.settings());
-        loginFaults
-                .update(faults)
-                .begun()
-                .forEach(fault -> events.emit(Event.warn("login_unusable").reason(fault)));
+        loginFaults.set(BasicAuthFile.faultsOf(now.services(), now.settings()).stream()
+                .map(why -> Fault.of(Event.warn("login_unusable").about(why).reason(why)))
+                .toList());
     }
 
     private void render(Round round) {
@@ -327,7 +331,7 @@ public final class OutputUpdateLoop implements Stage, DiagnosticsProvider {
         return Stream.of(
                         updater.causes(now).stream(),
                         catchAlls.stream(),
-                        routerPlanner.closed().stream().map(closed -> closed.note(now)))
+                        routerPlanner.closed().stream().map(closed -> closed.note()))
                 .flatMap(causes -> causes)
                 .toList();
     }

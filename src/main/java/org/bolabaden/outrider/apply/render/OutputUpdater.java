@@ -345,7 +345,7 @@ public final class OutputUpdater implements AutoCloseable {
                                     .reason(output + ": was missing or empty; restored the last good content from "
                                             + from)));
         } catch (IOException fault) {
-            reporter.once(output, Event.error("output_not_written").reason(ErrorText.notWritten(output, fault)));
+            finish(OutputUpdateResult.notWritten(template, ErrorText.notWritten(output, fault)));
         }
     }
 
@@ -379,10 +379,7 @@ public final class OutputUpdater implements AutoCloseable {
      * Thread-safe.
      */
     List<Cause> causes(Instant now) {
-        return Stream.of(
-                        causeSources.stream().flatMap(source -> source.causes(now).stream()),
-                        reporter.notes(),
-                        permissions.notes(now))
+        return Stream.of(causeSources.stream().flatMap(source -> source.causes(now).stream()), permissions.notes())
                 .flatMap(causes -> causes)
                 .toList();
     }

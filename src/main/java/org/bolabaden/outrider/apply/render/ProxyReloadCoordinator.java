@@ -162,7 +162,7 @@ record ProxyReloadCoordinator(
         remember(output, output.after());
         retries.failed(output.text().output(), pending(output.text()), clock.instant());
         reportLive(output, Optional.empty());
-        reporter.reloadIgnored(output.template(), failure, clock.instant());
+        reporter.reloadIgnored(output.template(), failure);
     }
 
     private void reportLive(WrittenOutput output, Optional<Duration> took) {
@@ -201,7 +201,7 @@ record ProxyReloadCoordinator(
         int more = missing.size() - MAX_NAMED;
         String names = String.join(", ", missing.stream().limit(MAX_NAMED).toList())
                 + (more > 0 ? " and " + more + " more" : "");
-        String whole = path + ": is written, but " + OutputStatus.NOT_RUN + ": the running configuration has no "
+        String whole = path + ": is written, but HAProxy does not run this file: the running configuration has no "
                 + names + "; start it with -f " + path;
         reporter.finish(OutputUpdateResult.notRun(output.template(), whole, result(output)), clock.instant());
     }

@@ -2,7 +2,6 @@ package org.bolabaden.outrider.apply.traefik;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -112,8 +111,8 @@ final class CatchAllShadowingExplainer {
                 ? "it is a catch-all with no priority or 0, so Traefik ranks it by the length of its rule"
                 : "it is a catch-all with the priority " + router.priority();
         return certain
-                ? Cause.ofOutage(CauseKind.CATCH_ALL, router.name(), title, why, remedy, Instant.now(), taken)
-                : Cause.ofConfiguration(CauseKind.CATCH_ALL, router.name(), title, why, remedy, Instant.now());
+                ? Cause.ofOutage(CauseKind.CATCH_ALL, router.name(), title, why, remedy, taken)
+                : Cause.of(CauseKind.CATCH_ALL, router.name(), title, why, remedy);
     }
 
     /** Returns the file and line at which the router begins. */

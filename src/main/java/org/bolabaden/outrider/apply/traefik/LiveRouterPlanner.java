@@ -42,7 +42,8 @@ import org.bolabaden.outrider.support.events.Cause;
 import org.bolabaden.outrider.support.events.ClosedByDefault;
 import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.events.EventSink;
-import org.bolabaden.outrider.support.events.FaultTracker;
+import org.bolabaden.outrider.support.events.Fault;
+import org.bolabaden.outrider.support.events.Faults;
 import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
 import org.bolabaden.outrider.support.time.Deadline;
 import org.jspecify.annotations.Nullable;
@@ -65,7 +66,7 @@ public final class LiveRouterPlanner implements RouterPlanner {
     private final Supplier<Configuration> configuration;
     private final Supplier<SitesProtectedByPeers> peers;
     private final Runnable changed;
-    private final EventSink events;
+
     private final ApiHealth health;
     private final boolean savesState;
     private final boolean isFirstStart;
@@ -86,8 +87,7 @@ public final class LiveRouterPlanner implements RouterPlanner {
 
     // The next two fields are guarded by this object's lock.
     private SavedTraefikState saved;
-    private final FaultTracker<Note> reportedNotes = new FaultTracker<>();
-    private final FaultTracker<String> heldServices = new FaultTracker<>();
+    private final Faults faults;
 
     private record Taken(TraefikSnapshot snapshot, NodeSettings settings) {}
 
@@ -111,7 +111,7 @@ public final class LiveRouterPlanner implements RouterPlanner {
         this.peers = peers;
         this.health = health;
         this.changed = changed;
-        this.events = events;
+        this.faults = new Faults(events);
         this.savesState = savesState;
         this.disk = new FailureReportingStateWriter(
                 events,
@@ -317,7 +317,7 @@ public final class LiveRouterPlanner implements RouterPlanner {
                         known.entryPoints().options(),
                         known.entryPoints().tls()),
                 input.settings());
-        reportNotes(decision.notes());
+        faults.set(decision.notes().stream().map(LiveRouterPlanner::fault).toList());
         return decision;
     }
 
@@ -337,26 +337,18 @@ public final class LiveRouterPlanner implements RouterPlanner {
         // The file also tells a later start that this node has seen its routers.
         boolean isMissing =
                 TraefikPoller.writesForTraefik(configured) && !SavedTraefikState.isIn(configured.stateDir());
-        if (!savesState || (next.equals(saved) && !disk.isBehind() && !isMissing)) {
+        if (!savesState || (next.equals(saved) && !isMissing)) {
             return;
         }
         saved = next;
-        disk.write(() -> next.write(configured.stateDir()));
+        disk.keep(() -> next.write(configured.stateDir()));
     }
 
-    private void reportNotes(List<Note> notes) {
-        reportedNotes
-                .update(notes)
-                .begun()
-                .forEach(note -> events.emit((note.held() ? Event.warn("router_held") : Event.info("router_shared"))
-                        .service(note.service())
-                        .reason(note.service() + " " + note.text())));
-        heldServices
-                .update(notes.stream().filter(Note::held).map(Note::service).toList())
-                .ended()
-                .forEach(service -> events.emit(Event.info("router_released")
-                        .service(service)
-                        .reason("Outrider's routers for it are in Traefik's file again")));
+    private static Fault fault(Note note) {
+        Event event = note.held()
+                ? Event.warn("router_held")
+                : Event.info("router_shared").about(note.text());
+        return Fault.of(event.service(note.service()).reason(note.service() + " " + note.text()));
     }
 
     /**

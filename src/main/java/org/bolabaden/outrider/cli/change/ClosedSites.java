@@ -3,7 +3,7 @@ package org.bolabaden.outrider.cli.change;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.health.drain.FailedRelease;
+import org.bolabaden.outrider.health.drain.DrainPurpose;
 import org.bolabaden.outrider.report.api.json.DrainsJson;
 
 /**
@@ -17,7 +17,9 @@ record ClosedSites(List<String> byOperator, List<String> byBadRelease) {
         Map<Boolean, List<String>> closed = drains.stream()
                 .filter(drain -> drain.closes().isPresent() && services.contains(drain.target()))
                 .collect(Collectors.partitioningBy(
-                        drain -> FailedRelease.of(drain.reason()).isPresent(),
+                        drain -> drain.purpose()
+                                .flatMap(DrainPurpose::failedRelease)
+                                .isPresent(),
                         Collectors.mapping(DrainsJson.Drain::target, Collectors.toList())));
         List<String> byOperator =
                 closed.getOrDefault(false, List.of()).stream().distinct().toList();

@@ -39,7 +39,7 @@ record ContainerChanges(List<ContainerRun> before, List<ContainerRun> now) {
             boolean ended = one.state().kind() == ContainerState.Kind.CRASHED
                     || (!one.runs()
                             && predecessor(one).isPresent()
-                            && !ContainerState.isNeverStarted(one.state().description()));
+                            && one.state().detail() != ContainerState.Detail.NEVER_STARTED);
             if (same.isEmpty() && ended) {
                 crashed.put(one, one.state().description());
             } else if (one.restarts() > same.map(ContainerRun::restarts).orElse(0)) {

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.health.drain.DrainRequest;
+import org.bolabaden.outrider.health.drain.DrainPurpose;
 import org.bolabaden.outrider.health.drain.FailedRelease;
 import org.bolabaden.outrider.report.api.json.DrainsJson;
 
@@ -20,13 +20,13 @@ record DrainsLeftByFailedRedeploys(List<DrainsJson.Drain> all) {
                 .filter(drain ->
                         (drain.kind().equals("backend") || drain.closes().isPresent())
                                 && drain.by().equals(self.value()))
-                .filter(drain -> drain.reason().equals(Optional.of(DrainRequest.REDEPLOY))
+                .filter(drain -> drain.purpose().filter(DrainPurpose::redeploy).isPresent()
                         || redeployOf(drain).isPresent())
                 .toList());
     }
 
     private static Optional<String> redeployOf(DrainsJson.Drain drain) {
-        return FailedRelease.of(drain.reason()).map(FailedRelease::name);
+        return drain.purpose().flatMap(DrainPurpose::failedRelease).map(FailedRelease::name);
     }
 
     /**

@@ -15,12 +15,12 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.client.SidecarClient;
+import org.bolabaden.outrider.features.redeploy.CopiesResource;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.docker.ContainerRun;
 import org.bolabaden.outrider.fleet.traefik.model.SiteTitle;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.report.api.json.ServiceJson;
-import org.bolabaden.outrider.report.overview.PathObservation;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
@@ -90,7 +90,7 @@ final class ReadinessWait {
             }
             List<ContainerRun> unready = unready(changes);
             List<ServiceJson.Backend> present = currentBackends();
-            Map<String, String> pages = new TreeMap<>(smokeCheck.faults());
+            Map<String, CopiesResource.CopyTrial> pages = new TreeMap<>(smokeCheck.faults());
             pages.keySet().retainAll(target.names());
             Set<String> failing = new TreeSet<>(pages.keySet());
             failing.addAll(
@@ -105,7 +105,8 @@ final class ReadinessWait {
                 return Optional.empty();
             }
             Optional<String> ownError = pages.values().stream()
-                    .filter(PathObservation::tellsOfOwnError)
+                    .filter(CopiesResource.CopyTrial::ownError)
+                    .map(CopiesResource.CopyTrial::text)
                     .findFirst();
             patience = ownError.isPresent() ? patience : Deadline.after(OWN_ERRORS);
             if ((strict && patience.hasPassed()) || left.isOver()) {
@@ -242,7 +243,7 @@ final class ReadinessWait {
         }
     }
 
-    private String fault(List<ServiceJson.Backend> present, Map<String, String> pages) {
+    private String fault(List<ServiceJson.Backend> present, Map<String, CopiesResource.CopyTrial> pages) {
         if (present.stream().allMatch(backend -> backend.status().equals(BackendVerdict.Status.ABSENT.word()))) {
             return RefusedCopies.first(
                             sidecar,
@@ -256,6 +257,7 @@ final class ReadinessWait {
                 .distinct()
                 .collect(Collectors.joining(", "));
         return pages.values().stream()
+                .map(CopiesResource.CopyTrial::text)
                 .findFirst()
                 .orElse(checks.isEmpty() ? "it has not passed two checks yet; give --timeout more time" : checks);
     }

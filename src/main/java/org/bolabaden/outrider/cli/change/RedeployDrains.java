@@ -3,6 +3,7 @@ package org.bolabaden.outrider.cli.change;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.util.RawValue;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,10 +19,11 @@ import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.terminal.ProgressSpinner;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.cli.text.DrainText;
-import org.bolabaden.outrider.health.drain.DrainRequest;
+import org.bolabaden.outrider.health.drain.DrainPurpose;
 import org.bolabaden.outrider.health.drain.FailedRelease;
 import org.bolabaden.outrider.report.api.json.DrainsJson.Drain;
 import org.bolabaden.outrider.report.api.json.ServiceJson;
+import org.bolabaden.outrider.support.json.JsonRecordCodec;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /** The drains of one redeployment: those of the copies that other nodes stand in for, and those that keep a failed release out. */
@@ -83,7 +85,7 @@ final class RedeployDrains {
         try {
             JsonNode answer = sidecar.put(
                     path(backend),
-                    because(DrainRequest.REDEPLOY).put("for", MAX_DRAIN).put("move_primary", true));
+                    because(DrainPurpose.REDEPLOY).put("for", MAX_DRAIN).put("move_primary", true));
             drained.add(backend);
             DrainText.warn(terminal, ApiJsonMapper.read(answer, Drain.class));
         } catch (SidecarClient.RefusedException refused) {
@@ -95,8 +97,10 @@ final class RedeployDrains {
         }
     }
 
-    private static ObjectNode because(String reason) {
-        return JsonNodeFactory.instance.objectNode().put("reason", reason);
+    private static ObjectNode because(DrainPurpose purpose) {
+        return JsonNodeFactory.instance
+                .objectNode()
+                .putRawValue("purpose", new RawValue(JsonRecordCodec.text(purpose)));
     }
 
     private static String path(String backend) {
@@ -180,7 +184,7 @@ final class RedeployDrains {
      * @param held the services that get the maintenance page
      */
     void keepOut(ReadinessWait.Failure failure, List<String> held) throws IOException {
-        String reason = new FailedRelease(target.name(), failure.fault()).reason();
+        DrainPurpose reason = DrainPurpose.of(new FailedRelease(target.name(), failure.fault()));
         List<String> copies = drained.stream()
                 .filter(id -> failure.services().contains(DrainsLeftByFailedRedeploys.service(id)))
                 .toList();

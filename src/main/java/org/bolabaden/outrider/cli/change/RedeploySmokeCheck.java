@@ -25,7 +25,7 @@ final class RedeploySmokeCheck {
     private final List<String> sites;
     private final Set<String> judgedBefore;
     private Deadline next = Deadline.after(Duration.ZERO);
-    private Map<String, String> faults = Map.of();
+    private Map<String, CopiesResource.CopyTrial> faults = Map.of();
 
     /** Asks the old container first, to learn of which sites a response can be expected. */
     RedeploySmokeCheck(SidecarClient sidecar, RedeployAffectedBackends target) {
@@ -40,9 +40,9 @@ final class RedeploySmokeCheck {
     }
 
     /** Returns what is wrong with each site's response. It asks at most twice a second, since the application may be starting. */
-    Map<String, String> faults() {
+    Map<String, CopiesResource.CopyTrial> faults() {
         if (next.hasPassed()) {
-            Map<String, String> found = new TreeMap<>();
+            Map<String, CopiesResource.CopyTrial> found = new TreeMap<>();
             sites.forEach(site -> faultOf(site).ifPresent(fault -> found.put(site, fault)));
             faults = found;
             next = Deadline.after(PAUSE);
@@ -50,20 +50,22 @@ final class RedeploySmokeCheck {
         return faults;
     }
 
-    private Optional<String> faultOf(String site) {
+    private Optional<CopiesResource.CopyTrial> faultOf(String site) {
         CopiesResource.CopyTrial trial = probe(site);
         boolean passed =
                 trial.outcome().equals("serves") || (trial.outcome().equals("unknown") && !judgedBefore.contains(site));
-        return passed ? Optional.empty() : Optional.of(trial.text());
+        return passed ? Optional.empty() : Optional.of(trial);
     }
 
     private CopiesResource.CopyTrial probe(String site) {
         try {
             JsonNode response = sidecar.post("/api/v1/copies/" + SidecarClient.encode(site) + "/trials");
             return new CopiesResource.CopyTrial(
-                    response.path("outcome").asText(), response.path("text").asText());
+                    response.path("outcome").asText(),
+                    response.path("text").asText(),
+                    response.path("own_error").asBoolean());
         } catch (IOException restarting) {
-            return new CopiesResource.CopyTrial("unknown", String.valueOf(restarting.getMessage()));
+            return new CopiesResource.CopyTrial("unknown", String.valueOf(restarting.getMessage()), false);
         }
     }
 }

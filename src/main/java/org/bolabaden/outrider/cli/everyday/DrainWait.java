@@ -8,7 +8,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.cli.text.DrainText;
-import org.bolabaden.outrider.health.drain.MaintenancePageSettings;
+import org.bolabaden.outrider.health.drain.DrainPurpose;
 import org.bolabaden.outrider.report.api.json.DrainsJson;
 import org.bolabaden.outrider.report.api.json.DrainsJson.Drain;
 
@@ -88,8 +88,7 @@ record DrainWait(Terminal terminal, SidecarClient sidecar, boolean quiet) {
     }
 
     private static boolean isPartOf(String site, Drain drain) {
-        return site(drain).equals(Optional.of(site))
-                || drain.reason().equals(Optional.of(MaintenancePageSettings.reasonOfPorts(site)));
+        return site(drain).equals(Optional.of(site)) || drain.purpose().equals(Optional.of(DrainPurpose.ofPort(site)));
     }
 
     private static Optional<String> site(Drain drain) {

@@ -19,8 +19,12 @@ import org.bolabaden.outrider.config.registry.running.RegistrySyncStatus;
 import org.bolabaden.outrider.config.registry.settings.DistributionSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationError;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.CauseKind;
 import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.events.EventSink;
+import org.bolabaden.outrider.support.events.Fault;
+import org.bolabaden.outrider.support.events.Faults;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
 import org.bolabaden.outrider.support.time.Deadline;
@@ -52,6 +56,8 @@ public final class GitPollingStage implements Stage {
     private volatile DistributionSettings settings = DistributionSettings.NONE;
     private volatile Optional<FetchException> error = Optional.empty();
     private volatile Optional<Instant> lastSuccess;
+    private final Faults fetchFault;
+    private final Faults conflictFault;
     private volatile Set<Path> conflicts = Set.of();
     private Deadline nextSearch = Deadline.now();
     // When the last fetch began. Only the stage's thread uses this field.
@@ -75,6 +81,8 @@ public final class GitPollingStage implements Stage {
         this.changed = changed;
         this.puller = new GitBranchPuller(DistributionSettings.home(stateDir), System.getenv());
         this.events = events;
+        this.fetchFault = new Faults(events);
+        this.conflictFault = new Faults(events);
         this.clock = clock;
         this.worker = new PeriodicWorker(
                 "distribution",
@@ -227,23 +235,16 @@ public final class GitPollingStage implements Stage {
 
     private void succeeded(GitBranchPuller.PollResult result, DistributionSettings.Git git, Runnable onCommit) {
         lastSuccess = Optional.of(clock.instant());
-        Optional<FetchException> was = error;
         error = Optional.empty();
-        String now = GitBranchPuller.shortened(result.commit());
         switch (result) {
-            case GitBranchPuller.PollResult.Same same -> {
-                unchanged.incrementAndGet();
-                if (was.isPresent()) {
-                    events.emit(
-                            Event.info("registry_fetched").change(now, now).reason("the repository can be read again"));
-                }
-            }
+            case GitBranchPuller.PollResult.Same same -> unchanged.incrementAndGet();
             case GitBranchPuller.PollResult.Fetched fetched -> {
                 updated.incrementAndGet();
                 report(fetched, git);
                 onCommit.run();
             }
         }
+        fetchFault.clear();
     }
 
     private void report(GitBranchPuller.PollResult.Fetched fetched, DistributionSettings.Git git) {
@@ -255,18 +256,24 @@ public final class GitPollingStage implements Stage {
                     .change(from, to)
                     .reason(branch + " was rewritten: " + from + " is not among the last commits before " + to));
         }
-        events.emit(Event.info("registry_fetched").change(from, to).reason(branch));
+        fetchFault.endBy(Event.info("registry_fetched").change(from, to).reason(branch));
     }
 
     private void failed(FetchException failure) {
         failed.incrementAndGet();
         if (!error.map(FetchException::fault).equals(Optional.of(failure.fault()))) {
-            events.emit(Event.warn("registry_fetch_failed")
-                    .reason(failure.reason()
-                            + puller.checkout()
-                                    .map(checkout -> "; commit " + GitBranchPuller.shortened(checkout.commit())
-                                            + " stays checked out")
-                                    .orElse("")));
+            fetchFault.set(Fault.of(Event.warn("registry_fetch_failed")
+                            .reason(failure.reason()
+                                    + puller.checkout()
+                                            .map(checkout -> "; commit " + GitBranchPuller.shortened(checkout.commit())
+                                                    + " stays checked out")
+                                            .orElse("")))
+                    .shownAs(Cause.of(
+                            CauseKind.DISTRIBUTION,
+                            "",
+                            "git fetch failed",
+                            failure.reason(),
+                            "Check that this node can access the Git repository named in distribution.yaml.")));
         }
         error = Optional.of(failure);
     }
@@ -277,18 +284,21 @@ public final class GitPollingStage implements Stage {
             return;
         }
         nextSearch = Deadline.after(BETWEEN_SEARCHES);
-        Set<Path> now = directory.conflicts();
-        if (!now.equals(conflicts)) {
-            events.emit(
-                    now.isEmpty()
-                            ? Event.info("registry_conflict_ended")
-                                    .reason("the edit conflict is resolved: no conflict copy is left")
-                            : Event.warn("registry_conflict")
-                                    .reason(now + ": two nodes changed the same file, and the losing edit is in"
-                                            + " this conflict copy, which Outrider ignores; merge it into the"
-                                            + " original and delete the copy"));
-        }
-        conflicts = now;
+        conflicts = directory.conflicts();
+        conflictFault.set(conflicts.stream()
+                .map(Path::toString)
+                .reduce((one, other) -> one + ", " + other)
+                .map(copies -> Fault.of(
+                                Event.warn("registry_conflict")
+                                        .reason(
+                                                copies
+                                                        + ": two nodes changed the same file, and the losing edit is in this conflict copy, which Outrider ignores; merge it into the original and delete the copy"))
+                        .shownAs(Cause.of(
+                                CauseKind.CONFLICT,
+                                "",
+                                "two nodes edited services.yaml, and one edit was saved to a separate file",
+                                copies,
+                                "Merge that file into the original, then delete it."))));
     }
 
     /** Aborts a running fetch and stops the thread. */

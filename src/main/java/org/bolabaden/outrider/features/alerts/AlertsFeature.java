@@ -7,7 +7,6 @@ import jakarta.annotation.Priority;
 import jakarta.inject.Provider;
 import jakarta.inject.Singleton;
 import java.time.Clock;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Configuration;
@@ -26,8 +25,6 @@ import org.bolabaden.outrider.sidecar.BackgroundVertxProducer;
 import org.bolabaden.outrider.sidecar.CoreListener;
 import org.bolabaden.outrider.sidecar.Feature;
 import org.bolabaden.outrider.sidecar.SidecarLaunchInputs;
-import org.bolabaden.outrider.support.events.Cause;
-import org.bolabaden.outrider.support.events.DiagnosticsProvider;
 import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.events.EventLog;
 import org.bolabaden.outrider.support.observe.DynamicLabelMeters;
@@ -37,7 +34,7 @@ import org.bolabaden.outrider.support.observe.ScrapedSeries;
 /** Sends alerts to the receivers in watcher.yaml. Of the witnesses it is made first, so that it also reports their faults. */
 @Singleton
 @Priority(1)
-public final class AlertsFeature implements Feature.Witness, CoreListener, Stage, DiagnosticsProvider {
+public final class AlertsFeature implements Feature.Witness, CoreListener, Stage {
     private final NotificationDispatcher notifications;
     private final LatestOverview overview;
     private final Provider<PeerReportTracker> peers;
@@ -91,11 +88,6 @@ public final class AlertsFeature implements Feature.Witness, CoreListener, Stage
     @Override
     public void register(DynamicLabelMeters meters, ScrapedSeries series) {
         AlertGauges.register(overview, meters);
-    }
-
-    @Override
-    public List<Cause> causes(Instant now) {
-        return notifications.causes(now);
     }
 
     @Override

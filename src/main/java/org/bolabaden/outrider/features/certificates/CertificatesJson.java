@@ -110,7 +110,7 @@ public final class CertificatesJson {
                                 shown.getValue()))
                         .toList(),
                 Stream.concat(stage.faults().stream(), edgeCertificates.faults().stream())
-                        .map(fault -> new Trouble(fault.title(), fault.why(), fault.remedy()))
+                        .map(fault -> new Trouble(fault.title(), fault.why(), fault.next()))
                         .toList());
     }
 

@@ -11,7 +11,6 @@ import org.bolabaden.outrider.config.distribution.replication.LocalRegistryVersi
 import org.bolabaden.outrider.config.distribution.replication.RegistryReplicationStage;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.running.RegistryReloader;
-import org.bolabaden.outrider.config.registry.running.RegistrySyncStatus;
 import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
 import org.bolabaden.outrider.fleet.peers.NodeReportSection;
 import org.bolabaden.outrider.fleet.peers.PeerReportTracker;
@@ -22,7 +21,6 @@ import org.bolabaden.outrider.sidecar.Feature;
 import org.bolabaden.outrider.sidecar.SidecarLaunchInputs;
 import org.bolabaden.outrider.sidecar.StageContext;
 import org.bolabaden.outrider.sidecar.StageLifecycle;
-import org.bolabaden.outrider.support.events.CauseKind;
 import org.bolabaden.outrider.support.observe.DynamicLabelMeters;
 import org.bolabaden.outrider.support.observe.ReportSection;
 import org.bolabaden.outrider.support.observe.ScrapedSeries;
@@ -90,22 +88,6 @@ public record DistributionFeature(
     public void addTo(Findings found) {
         // Without distribution.yaml no thread looks for them.
         gitPolling.checkConflicts();
-        RegistrySyncStatus distribution = gitPolling.status();
-        found.failure(
-                CauseKind.DISTRIBUTION,
-                distribution.remoteError(),
-                "git fetch failed",
-                "Check that this node can access the Git repository named in distribution.yaml.");
-        found.failure(
-                CauseKind.EDITION,
-                replication.fault(),
-                "services.yaml cannot be synchronised between the nodes",
-                "Fix that error. 'outrider peers' shows which nodes run another version of the file.");
-        found.failure(
-                CauseKind.CONFLICT,
-                distribution.conflicts().stream().reduce((one, other) -> one + ", " + other),
-                "two nodes edited services.yaml, and one edit was saved to a separate file",
-                "Merge that file into the original, then delete it.");
     }
 
     @Override

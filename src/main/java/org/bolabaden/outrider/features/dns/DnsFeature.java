@@ -55,7 +55,7 @@ public record DnsFeature(RunningConfiguration configuration, DnsRecordsStage dns
                     kind,
                     status.faultText(),
                     "the public DNS records are incorrect",
-                    "'outrider dns plan' shows what differs.");
+                    "Run 'outrider dns plan', which shows what differs.");
         }
     }
 

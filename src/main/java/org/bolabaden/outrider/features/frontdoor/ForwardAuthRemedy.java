@@ -1,8 +1,10 @@
 package org.bolabaden.outrider.features.frontdoor;
 
 import java.util.Optional;
+import java.util.Set;
 import org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop;
 import org.bolabaden.outrider.report.overview.PathObservation;
+import org.bolabaden.outrider.support.events.Cause;
 import org.bolabaden.outrider.support.events.RequestPathStepFault;
 import org.bolabaden.outrider.support.events.SiteRequestPathFault;
 
@@ -11,25 +13,24 @@ import org.bolabaden.outrider.support.events.SiteRequestPathFault;
  * such a response the name is no fault, since the host may resolve it.
  */
 record ForwardAuthRemedy(RoutingDecisionLoop discovery) {
-    private static final String TRAEFIKS_ERROR = "answered with 500";
 
     PathObservation addedTo(PathObservation observation) {
-        return remedy(observation.host(), observation.seen())
+        return remedy(observation.host(), observation.marks())
                 .map(remedy -> observation.with(observation.result(), observation.step(), observation.seen(), remedy))
                 .orElse(observation);
     }
 
     SiteRequestPathFault addedTo(SiteRequestPathFault name) {
         RequestPathStepFault fault = name.fault();
-        return remedy(name.host(), fault.why())
+        return remedy(name.host(), fault.marks())
                 .map(remedy -> new RequestPathStepFault(
-                        fault.step(), fault.kind(), fault.title(), fault.why(), remedy, fault.outage()))
+                        fault.step(), fault.kind(), fault.title(), fault.why(), remedy, fault.outage(), fault.marks()))
                 .map(better -> new SiteRequestPathFault(name.host(), name.service(), better))
                 .orElse(name);
     }
 
-    private Optional<String> remedy(String host, String seen) {
-        return seen.contains(TRAEFIKS_ERROR)
+    private Optional<String> remedy(String host, Set<Cause.Mark> marks) {
+        return marks.contains(Cause.Mark.INTERNAL_ERROR)
                 ? discovery.routing().discovered().flatMap(details -> details.authServerRemedy(host))
                 : Optional.empty();
     }

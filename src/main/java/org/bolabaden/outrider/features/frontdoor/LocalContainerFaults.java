@@ -89,8 +89,8 @@ final class LocalContainerFaults {
                         UNHEALTHY,
                         "an unhealthy container",
                         "Docker on " + backend.node() + " calls " + container.place() + " unhealthy",
-                        "On " + backend.node() + ", 'docker inspect " + container.place()
-                                + "' shows what its health check prints.",
+                        "On " + backend.node() + ", run 'docker inspect " + container.place()
+                                + "', which shows what its health check prints.",
                         false));
     }
 }

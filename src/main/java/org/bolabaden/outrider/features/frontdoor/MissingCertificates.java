@@ -29,7 +29,7 @@ record MissingCertificates(
         Supplier<Set<String>> served,
         Function<String, List<String>> stray) {
 
-    private static final String MORE = "'outrider certificates' shows each certificate request.";
+    private static final String MORE = "Run 'outrider certificates' to see each certificate request.";
 
     /**
      * Returns a fault for each name whose order fails, and for each name that is known to be without a good

@@ -1,12 +1,10 @@
 package org.bolabaden.outrider.features.outputs;
 
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.apply.render.OutputStatus;
-import org.bolabaden.outrider.fleet.traefik.ApiHealth;
 import org.bolabaden.outrider.report.overview.NotReadyDiagnostics;
 import org.bolabaden.outrider.support.events.Cause;
 import org.bolabaden.outrider.support.events.CauseKind;
@@ -21,16 +19,7 @@ public final class OutputFaults {
     static Optional<Cause> of(OutputStatus output, Supplier<List<String>> missingServices) {
         return of(output).map(cause -> {
             List<String> missing = missingServices.get();
-            return missing.isEmpty()
-                    ? cause
-                    : Cause.ofOutage(
-                            cause.kind(),
-                            cause.subject(),
-                            cause.title(),
-                            cause.why(),
-                            cause.next(),
-                            cause.since(),
-                            missing);
+            return missing.isEmpty() ? cause : cause.asOutageOf(missing);
         });
     }
 
@@ -49,7 +38,7 @@ public final class OutputFaults {
                 cause(
                         output,
                         "has content that Outrider did not write",
-                        "'outrider render --diff' shows what would be lost if Outrider overwrote the file.");
+                        "Run 'outrider render --diff' to see what would be lost if Outrider overwrote the file.");
             case REJECTED ->
                 cause(
                         output,
@@ -78,13 +67,13 @@ public final class OutputFaults {
     private static Optional<Cause> cause(OutputStatus output, String title, String remedy) {
         Path file = output.template().output();
         String reason = output.reason().orElse("");
-        return Optional.of(Cause.ofConfiguration(
-                CauseKind.OUTPUT,
-                file.toString(),
-                file.getFileName() + " " + title,
-                reason.startsWith(file.toString()) ? reason : file + ": " + reason,
-                remedy,
-                output.since()));
+        return Optional.of(Cause.of(
+                        CauseKind.OUTPUT,
+                        file.toString(),
+                        file.getFileName() + " " + title,
+                        reason.startsWith(file.toString()) ? reason : file + ": " + reason,
+                        remedy)
+                .began(output.since()));
     }
 
     private static String writable(String directory) {
@@ -93,13 +82,12 @@ public final class OutputFaults {
     }
 
     /** Returns the status entry, with its remedy, that says why discovery cannot read Traefik's API. */
-    public static Cause ofDiscovery(String fault, Instant now) {
-        String remedy = "Set discovery.traefik in watcher.yaml to an address at which Traefik's API answers.";
-        if (fault.contains(ApiHealth.ROUTER_NOT_WRITTEN)) {
-            remedy = writable("Traefik's dynamic directory");
-        } else if (fault.contains(ApiHealth.API_OFF)) {
-            remedy = "Switch Traefik's API on, or correct discovery.traefik in watcher.yaml.";
-        }
-        return Cause.ofConfiguration(CauseKind.DISCOVERY, "", "new containers are not found", fault, remedy, now);
+    public static Cause ofDiscovery(String fault) {
+        return Cause.of(
+                CauseKind.DISCOVERY,
+                "",
+                "new containers are not found",
+                fault,
+                "Correct what keeps Outrider from Traefik's API. Its address is discovery.traefik in watcher.yaml.");
     }
 }

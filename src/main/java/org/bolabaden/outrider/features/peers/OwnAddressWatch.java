@@ -75,18 +75,16 @@ public final class OwnAddressWatch implements Stage, DiagnosticsProvider {
             lostAt = there || !had ? Optional.empty() : Optional.of(lostAt.orElse(now));
         }
         faults = current.faults();
-        return lostAt.map(since -> new Cause(
-                CauseKind.ISOLATION,
-                current.node(),
-                Condition.DOWN,
-                current.node() + " has lost its address " + current.address(),
-                "",
-                "none of its interfaces has the address that services.yaml gives it",
-                "Start the VPN or the interface that has this address. If the node has a new address, write that under"
-                        + " nodes: in services.yaml, and into api.listen in watcher.yaml.",
-                since,
-                Cause.About.ofNode(current.node()),
-                List.of()));
+        return lostAt.map(since -> Cause.of(
+                        CauseKind.ISOLATION,
+                        current.node(),
+                        current.node() + " has lost its address " + current.address(),
+                        "none of its interfaces has the address that services.yaml gives it",
+                        "Start the VPN or the interface that has this address. If the node has a new address, write that under"
+                                + " nodes: in services.yaml, and into api.listen in watcher.yaml.")
+                .as(Condition.DOWN)
+                .aboutNode(current.node())
+                .began(since));
     }
 
     private boolean isInDoubt(Input current, Instant now) {

@@ -35,7 +35,7 @@ public class CopiesResource {
      * @param text the request and its status code, or why there is none
      */
     @RegisterForReflection
-    public record CopyTrial(String outcome, String text) {}
+    public record CopyTrial(String outcome, String text, boolean ownError) {}
 
     CopiesResource(
             RunningConfiguration configuration,
@@ -59,9 +59,10 @@ public class CopiesResource {
         if (configuration.services().services().keySet().stream()
                 .filter(name -> name.value().equals(service))
                 .anyMatch(localCopies::lacksRouter)) {
-            return new CopyTrial(ContainerProbeResult.Outcome.FAILS.word(), "Traefik has no router for its container");
+            return new CopyTrial(
+                    ContainerProbeResult.Outcome.FAILS.word(), "Traefik has no router for its container", false);
         }
         ContainerProbeResult result = frontDoor.probeOwnCopy(service);
-        return new CopyTrial(result.outcome().word(), result.text());
+        return new CopyTrial(result.outcome().word(), result.text(), result.ownError());
     }
 }

@@ -13,7 +13,6 @@ import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainId;
 import org.bolabaden.outrider.health.drain.DrainManager;
 import org.bolabaden.outrider.health.drain.DrainTarget;
-import org.bolabaden.outrider.health.drain.FailedRelease;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
@@ -90,7 +89,7 @@ public final class FailedReleaseWatch implements Stage {
 
     private List<Drain> failed() {
         return drainManager.own().drains().all().stream()
-                .filter(drain -> FailedRelease.of(drain.reason()).isPresent())
+                .filter(drain -> drain.purpose().failedRelease().isPresent())
                 .toList();
     }
 

@@ -2,6 +2,7 @@ package org.bolabaden.outrider.features.redeploy;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -9,8 +10,8 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.fleet.docker.ContainerUpdateAnnouncement;
 import org.bolabaden.outrider.fleet.docker.ContainerUpdatePhase;
 import org.bolabaden.outrider.report.overview.Overview;
-import org.bolabaden.outrider.report.overview.PathObservation;
 import org.bolabaden.outrider.report.overview.RedeployAlertSuppression;
+import org.bolabaden.outrider.support.events.Cause;
 import org.bolabaden.outrider.support.events.CauseKind;
 import org.bolabaden.outrider.support.events.Condition;
 
@@ -121,6 +122,7 @@ public record RedeployGraceTimers(Map<String, Update> running, Map<String, Insta
         return overview.causes().stream()
                 .anyMatch(cause -> cause.kind() == CauseKind.UPDATING
                         && cause.subject().equals(name)
-                        && PathObservation.tellsOfOwnError(cause.why()));
+                        && !Collections.disjoint(
+                                cause.marks(), Set.of(Cause.Mark.BAD_REQUEST, Cause.Mark.INTERNAL_ERROR)));
     }
 }

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.health.drain.DrainManager;
 import org.bolabaden.outrider.report.overview.NodeState;
 import org.bolabaden.outrider.report.overview.Overview;
 import org.bolabaden.outrider.report.overview.OverviewAmendment;
-import org.bolabaden.outrider.report.overview.RedeployAlertSuppression;
+import org.bolabaden.outrider.support.events.Cause;
 import org.bolabaden.outrider.support.events.CauseKind;
 
 /** Keeps a site whose containers are being replaced from counting as down. */
@@ -52,7 +52,7 @@ final class UpdateExcuses implements OverviewAmendment {
     @Override
     public Overview judged(Overview overview, Instant now) {
         Overview worded = overview.with(cause -> cause.kind() == CauseKind.UPDATING && held.contains(cause.subject())
-                ? cause.worded(RedeployAlertSuppression.REQUESTS_WAIT, cause.why())
+                ? cause.effect("its requests wait").marked(Set.of(Cause.Mark.REQUESTS_WAIT))
                 : cause);
         updates = updates.after(worded, now);
         return worded;

@@ -49,15 +49,14 @@ public final class AddressGuardCheck implements Stage, DiagnosticsProvider {
             next = Deadline.after(INTERVAL);
             return List.of();
         }
-        return List.of(Cause.ofConfiguration(
+        return List.of(Cause.of(
                 CauseKind.FIREWALL,
                 "",
                 "the firewall rules against forged client addresses are not loaded",
                 "containers can forge a client's address, and pass IP allowlists",
                 "Load them on this node: 'sudo /var/lib/bolabaden/bundle/helm-free-deploy/bootstrap.sh'."
                         + " If a script of yours flushes the firewall, have it run 'nft -f' with the node's " + FILE
-                        + " afterwards.",
-                now));
+                        + " afterwards."));
     }
 
     private boolean areExpected() {

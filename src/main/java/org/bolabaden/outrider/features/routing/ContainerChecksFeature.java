@@ -3,7 +3,6 @@ package org.bolabaden.outrider.features.routing;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -83,26 +82,26 @@ public final class ContainerChecksFeature implements Feature, CheckFilter {
 
     @Override
     public void addTo(Findings findings) {
-        starting(findings.plan(), findings.now()).forEach(findings::explanation);
+        starting(findings.plan()).forEach(findings::explanation);
         findings.edges(discoveryLoop.links().reachability().rateLimiters());
     }
 
     /** Traefik has no router for a container until its health check passes, so such a copy is among the gone ones. */
-    private List<Cause> starting(Plan plan, Instant now) {
+    private List<Cause> starting(Plan plan) {
         return Stream.concat(
                         configuration.services().backends().stream()
                                 .filter(backend -> checkFilter
                                         .unreadyReason(backend.id())
                                         .equals(Optional.of(CopyUnreadyReason.STARTING)))
                                 .map(backend -> StartingContainerDiagnostics.note(
-                                        backend.id().service(), backend.node(), now)),
+                                        backend.id().service(), backend.node())),
                         PlannedRouting.of(plan).gone().all().stream()
                                 .filter(gone -> gone.note().isStarting()
                                         && !PlannedRouting.of(plan)
                                                 .gone()
                                                 .dead()
                                                 .contains(gone.node()))
-                                .map(gone -> StartingContainerDiagnostics.note(gone.service(), gone.node(), now)))
+                                .map(gone -> StartingContainerDiagnostics.note(gone.service(), gone.node())))
                 .distinct()
                 .toList();
     }

@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.routes.RouteHealthReport;
 import org.bolabaden.outrider.fleet.routing.ContainerNamesByService;
-import org.bolabaden.outrider.report.overview.PathObservation;
 import org.bolabaden.outrider.support.events.Cause;
 import org.bolabaden.outrider.support.events.CauseKind;
 
@@ -47,26 +46,17 @@ public record ContainerLogsRemedy(Map<NodeName, OfNode> nodes) {
 
     public Cause addedTo(Cause cause) {
         List<Named> named = OF_A_CONTAINER.contains(cause.kind()) ? containers(cause.about()) : List.of();
-        if (named.isEmpty() || PathObservation.blamesMiddleware(cause.why())) {
+        if (named.isEmpty() || cause.marks().contains(Cause.Mark.MIDDLEWARE)) {
             return cause;
         }
         // Messages cut long texts at their end, so the container comes first.
         String why = Stream.concat(named.stream().flatMap(Named::state), Stream.of(cause.why()))
                 .collect(Collectors.joining("; "));
-        boolean hasRemedy = cause.kind() == CauseKind.CRASHED || cause.next().contains("docker logs ");
+
+        boolean hasRemedy = cause.marks().contains(Cause.Mark.OWNERS_REMEDY);
         String remedy = Stream.concat(named.stream().filter(_ -> !hasRemedy).map(Named::log), Stream.of(cause.next()))
                 .collect(Collectors.joining(" "));
-        return new Cause(
-                cause.kind(),
-                cause.subject(),
-                cause.condition(),
-                cause.title(),
-                cause.effect(),
-                why,
-                remedy,
-                cause.since(),
-                cause.about(),
-                cause.down());
+        return cause.worded(cause.title(), cause.effect(), why, remedy);
     }
 
     private List<Named> containers(Cause.About about) {

@@ -115,7 +115,7 @@ public record RoutingFeature(
     public void addTo(Findings found) {
         DiscoveryStatus discovery = discoveryLoop.view().status();
         if (routerPlanner.silence().isEmpty()) {
-            discovery.fault().ifPresent(fault -> found.failure(OutputFaults.ofDiscovery(fault, found.now())));
+            discovery.fault().ifPresent(fault -> found.failure(OutputFaults.ofDiscovery(fault)));
         }
         if (configuration.settings().discovery().isPresent()) {
             found.failure(
@@ -125,7 +125,7 @@ public record RoutingFeature(
                     "Set api.listen in watcher.yaml to this node's private address and port,"
                             + " and restart Outrider.");
         }
-        discoveryLoop.view().hopFault(found.now()).ifPresent(found::failure);
+        discoveryLoop.view().hopFault().ifPresent(found::failure);
         found.failure(
                 CauseKind.EDGE,
                 discovery.refused().stream().findFirst(),

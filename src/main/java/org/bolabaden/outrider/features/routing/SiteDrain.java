@@ -26,11 +26,11 @@ import org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainImpact;
 import org.bolabaden.outrider.health.drain.DrainManager;
+import org.bolabaden.outrider.health.drain.DrainPurpose;
 import org.bolabaden.outrider.health.drain.DrainRefusedException;
 import org.bolabaden.outrider.health.drain.DrainRequest;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.Drains;
-import org.bolabaden.outrider.health.drain.FailedRelease;
 import org.bolabaden.outrider.health.drain.MaintenancePageSettings;
 import org.bolabaden.outrider.operate.DrainFollower;
 
@@ -71,7 +71,7 @@ record SiteDrain(
      */
     private Drain close(Service site, DrainRequest request, DrainImpact.Input input, Consumer<String> warnings)
             throws DrainRefusedException {
-        if (FailedRelease.of(request.reason()).isPresent()) {
+        if (request.purpose().failedRelease().isPresent()) {
             return drainManager.closeSite(
                     site.name(),
                     request,
@@ -125,18 +125,21 @@ record SiteDrain(
     /** Drains the tcp services of the site's containers, but for those that an operator has drained by their name. */
     private void closePorts(Service site, List<Service> neighbours, DrainRequest request, DrainImpact.Input input)
             throws DrainRefusedException {
-        Optional<String> reason =
-                Optional.of(MaintenancePageSettings.reasonOfPorts(site.name().value()));
+        DrainPurpose purpose = DrainPurpose.ofPort(site.name().value());
         for (Service port : neighbours) {
             DrainTarget target = new DrainTarget.OfService(port.name());
             if (port.section() == RegistrySection.TCP
                     && drainManager
                             .inForce()
                             .of(target)
-                            .map(Drain::reason)
-                            .orElse(reason)
-                            .equals(reason)) {
-                drainManager.add(target, new DrainRequest(reason, request.time(), true, false), input);
+                            .map(Drain::purpose)
+                            .orElse(purpose)
+                            .equals(purpose)) {
+                drainManager.add(
+                        target,
+                        new DrainRequest(
+                                Optional.empty(), request.time(), true, false, Optional.empty(), false, purpose),
+                        input);
             }
         }
     }

@@ -30,7 +30,6 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainId;
 import org.bolabaden.outrider.health.drain.DrainManager;
-import org.bolabaden.outrider.health.drain.DrainRequest;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.drain.MaintenancePageSettings;
@@ -127,8 +126,8 @@ public final class TraefikDrainProgress {
                 && drainManager
                         .inForce()
                         .covering(service, drained.backend())
-                        .flatMap(Drain::reason)
-                        .equals(Optional.of(DrainRequest.REDEPLOY))) {
+                        .filter(drain -> drain.purpose().redeploy())
+                        .isPresent()) {
             return running(drained.addresses(), connections);
         }
         // The counters prove nothing for a backend of services.yaml, since Outrider rewrites its services.

@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.fleet.discovery;
 
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -16,24 +15,23 @@ import org.bolabaden.outrider.support.events.Event;
 /** Reports the copies and the entry point that are closed because another node's has stricter access control. Pure. */
 record ClosedCopyDiagnostics(ConfigWithDiscoveredServices discovered) {
 
-    Stream<Cause> causes(Instant now) {
-        return Stream.concat(closed().map(refusal -> cause(refusal, now)), detour(now).stream());
+    Stream<Cause> causes() {
+        return Stream.concat(closed().map(refusal -> cause(refusal)), detour().stream());
     }
 
-    private Optional<Cause> detour(Instant now) {
+    private Optional<Cause> detour() {
         NodeName self = discovered.self();
         return discovered
                 .shared()
                 .registry()
                 .hopConfig()
                 .detour()
-                .map(detour -> Cause.ofConfiguration(
+                .map(detour -> Cause.of(
                         CauseKind.GUARDS,
                         "entry point " + self,
                         "the clients of " + self + " must enter at " + detour.via(),
                         detour.reason(self),
-                        detour.remedy(),
-                        now));
+                        detour.remedy()));
     }
 
     /** Returns a warning for each copy that was not closed before. */
@@ -51,23 +49,16 @@ record ClosedCopyDiagnostics(ConfigWithDiscoveredServices discovered) {
                         && !discovered.input().nodes().isDead(refusal.claim().node()));
     }
 
-    private Cause cause(RejectedHostNameClaim refusal, Instant now) {
+    private Cause cause(RejectedHostNameClaim refusal) {
         RouteClaim claim = refusal.claim();
         boolean down = refusal.kind() == RejectedHostNameClaim.Kind.GUARDED
                 && route(claim).isEmpty()
                 && !claim.isPassthrough()
                 && refusal.holder().filter(RouteClaim::isPassthrough).isEmpty();
-        return new Cause(
-                CauseKind.GUARDS,
-                subject(refusal),
-                down ? Condition.DOWN : Condition.TROUBLE,
-                title(claim),
-                down ? "no other copy may serve" : "",
-                refusal.reason(),
-                refusal.howToKeepOpen(),
-                now,
-                Cause.About.ofService(service(claim)),
-                down ? List.of(service(claim)) : List.of());
+        return Cause.of(CauseKind.GUARDS, subject(refusal), title(claim), refusal.reason(), refusal.howToKeepOpen())
+                .as(down ? Condition.DOWN : Condition.TROUBLE, down ? List.of(service(claim)) : List.of())
+                .effect(down ? "no other copy may serve" : "")
+                .aboutService(service(claim));
     }
 
     private static String subject(RejectedHostNameClaim refusal) {

@@ -158,7 +158,7 @@ public record ConfigWithDiscoveredServices(
      *
      * @param expected tells whether this node should serve a node's copy of a host
      */
-    public Optional<Cause> hopFault(BiPredicate<NodeName, String> expected, Instant now) {
+    public Optional<Cause> hopFault(BiPredicate<NodeName, String> expected) {
         Stream<String> ofNodes = hops().stream()
                 .filter(hop -> hop.kind() == HopToPeerEntryPoint.Kind.NONE)
                 .filter(hop -> Objects.requireNonNull(choices.routesByNode().get(hop.node())).routes().stream()
@@ -177,13 +177,12 @@ public record ConfigWithDiscoveredServices(
         return Stream.concat(
                         ofNodes, refused.stream().map(route -> route.requests().host() + ": " + route.reason()))
                 .findFirst()
-                .map(why -> Cause.ofConfiguration(
+                .map(why -> Cause.of(
                                 CauseKind.HOP,
                                 "",
                                 "this node does not serve all sites of the other nodes",
                                 why,
-                                "'outrider discovered' shows how requests are forwarded to each node, and the host names that are not served here.",
-                                now)
+                                "Run 'outrider discovered' to see how requests are forwarded to each node, and the host names that are not served here.")
                         .as(down.isEmpty() ? Condition.TROUBLE : Condition.DOWN, down));
     }
 

@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.fleet.discovery;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,7 +38,7 @@ record EntryPointMismatchDiagnostics(SortedMap<String, EntryPointSummary> nodes)
         return new EntryPointMismatchDiagnostics(living);
     }
 
-    Stream<Cause> causes(Instant now) {
+    Stream<Cause> causes() {
         SortedMap<String, EntryPointSummary> installed = new TreeMap<>(nodes);
         installed.values().removeIf(summary -> !summary.installed());
         return nodes.values().stream()
@@ -48,20 +47,18 @@ record EntryPointMismatchDiagnostics(SortedMap<String, EntryPointSummary> nodes)
                 .distinct()
                 .flatMap(port -> new EntryPointMismatchDiagnostics(installed)
                                 .anyDifference(port)
-                                .map(why -> cause(port, why, APPLY, now))
+                                .map(why -> cause(port, why, APPLY))
                                 .or(() -> difference(
                                                 port, Port::accessControl, EntryPointMismatchDiagnostics::middlewares)
                                         .map(why -> cause(
                                                 port,
                                                 why,
-                                                "Give that entry point the same access control in each Traefik.",
-                                                now)))
+                                                "Give that entry point the same access control in each Traefik.")))
                                 .stream());
     }
 
-    private static Cause cause(String port, String why, String remedy, Instant now) {
-        return Cause.ofConfiguration(
-                CauseKind.DRIFT, port, "the nodes' entry points at port " + port + " differ", why, remedy, now);
+    private static Cause cause(String port, String why, String remedy) {
+        return Cause.of(CauseKind.DRIFT, port, "the nodes' entry points at port " + port + " differ", why, remedy);
     }
 
     private Optional<String> anyDifference(String port) {

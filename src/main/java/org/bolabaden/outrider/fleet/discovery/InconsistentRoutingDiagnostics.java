@@ -28,17 +28,17 @@ record InconsistentRoutingDiagnostics(NodeName self, ConfigWithDiscoveredService
                                 .filter(route -> route.copyPolicy().takesTurns()
                                         && route.owners().size() > 1)
                                 .flatMap(route -> ofTurns(route).stream()),
-                        new ClosedCopyDiagnostics(discovered).causes(now),
+                        new ClosedCopyDiagnostics(discovered).causes(),
                         new TlsOptionsMismatchDiagnostics(
                                         self, discovered.input().routesByNode(), now)
                                 .all(),
-                        EntryPointMismatchDiagnostics.among(discovered.input()).causes(now),
+                        EntryPointMismatchDiagnostics.among(discovered.input()).causes(),
                         new UnsharedWildcardHostWarnings(
                                         discovered.input().routesByNode(),
                                         discovered.configured().registry().discovery())
-                                .notes(now),
+                                .notes(),
                         AccessControlMismatch.among(discovered.shared().routes())
-                                .map(mismatch -> mismatch.cause(now)))
+                                .map(mismatch -> mismatch.cause()))
                 .flatMap(Function.identity())
                 .distinct();
     }
@@ -55,13 +55,12 @@ record InconsistentRoutingDiagnostics(NodeName self, ConfigWithDiscoveredService
         if (!shown) {
             return Optional.empty();
         }
-        return Optional.of(Cause.ofConfiguration(
+        return Optional.of(Cause.of(
                 CauseKind.OWNER,
                 claim.host() + " " + claim.node(),
                 "only clients that connect to " + claim.node() + " reach its container for " + claim.host(),
                 refusal.reason(),
-                "'outrider discovered' shows which nodes serve the name.",
-                now));
+                "Run 'outrider discovered' to see which nodes serve the name."));
     }
 
     /** Returns true if Outrider's routers on this node rank above the label that made the claim. */
@@ -83,8 +82,7 @@ record InconsistentRoutingDiagnostics(NodeName self, ConfigWithDiscoveredService
                         route.name().value(),
                         route.route().host() + " may be served by two copies at a time",
                         why,
-                        "Fix that, or stop one of the copies.",
-                        now));
+                        "Fix that, or stop one of the copies."));
     }
 
     private Optional<String> whyNotInTurn(FleetWideRoute route) {

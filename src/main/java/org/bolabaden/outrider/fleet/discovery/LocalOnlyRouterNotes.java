@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.fleet.discovery;
 
-import java.time.Instant;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -18,7 +17,7 @@ public record LocalOnlyRouterNotes(ConfigWithDiscoveredServices discovered, List
     private static final int MAX_TEXT = 1_000;
 
     /** Returns one note for each reason. A node without peers gets none. */
-    public Stream<Cause> notes(Instant now) {
+    public Stream<Cause> notes() {
         if (discovered.input().routesByNode().size() < 2) {
             return Stream.empty();
         }
@@ -31,7 +30,7 @@ public record LocalOnlyRouterNotes(ConfigWithDiscoveredServices discovered, List
                                 router -> PrintableText.line(router.router(), MAX_TEXT), Collectors.toList())))
                 .entrySet()
                 .stream()
-                .map(one -> note(one.getValue().stream().distinct().sorted().toList(), one.getKey(), now));
+                .map(one -> note(one.getValue().stream().distinct().sorted().toList(), one.getKey()));
     }
 
     private boolean isKeptByLabel(LocalOnlyRouter router) {
@@ -44,19 +43,14 @@ public record LocalOnlyRouterNotes(ConfigWithDiscoveredServices discovered, List
                 .staysAtHome();
     }
 
-    private Cause note(List<String> names, String reason, Instant now) {
-        return new Cause(
-                CauseKind.LOCAL_ONLY,
-                names.getFirst() + " " + Integer.toHexString(reason.hashCode()),
-                Condition.WELL,
-                "only " + discovered.self() + " serves the router" + (names.size() == 1 ? " " : "s ")
-                        + NameListFormatter.of(names),
-                "",
-                PrintableText.line(reason, MAX_TEXT),
-                "'outrider discovered' lists such routers. If a container is meant for this node"
-                        + " alone, give it the label outrider.copies=this-node-only.",
-                now,
-                Cause.About.CONFIGURATION,
-                List.of());
+    private Cause note(List<String> names, String reason) {
+        return Cause.of(
+                        CauseKind.LOCAL_ONLY,
+                        names.getFirst() + " " + Integer.toHexString(reason.hashCode()),
+                        "only " + discovered.self() + " serves the router" + (names.size() == 1 ? " " : "s ")
+                                + NameListFormatter.of(names),
+                        PrintableText.line(reason, MAX_TEXT),
+                        "If a container is meant for this node alone, give it the label outrider.copies=this-node-only. 'outrider discovered' lists such routers.")
+                .as(Condition.WELL);
     }
 }

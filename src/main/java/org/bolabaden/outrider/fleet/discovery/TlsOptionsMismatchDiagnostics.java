@@ -69,14 +69,13 @@ record TlsOptionsMismatchDiagnostics(NodeName self, Map<NodeName, NodeRoutes> ro
     }
 
     private Cause underWildcard(String host, WildcardRouter wildcard) {
-        return Cause.ofConfiguration(
+        return Cause.of(
                 CauseKind.TLS_OPTIONS,
                 host + " " + self,
                 self + " cannot ask for the client certificates of " + host,
                 "the wildcard of the router " + wildcard.router()
                         + " also matches that host, so this node refuses its requests",
-                "Write that wildcard with HostRegexp, or give " + host + " a name outside it.",
-                now);
+                "Write that wildcard with HostRegexp, or give " + host + " a name outside it.");
     }
 
     /** A node of the first release does not report its routes' options. */
@@ -105,15 +104,14 @@ record TlsOptionsMismatchDiagnostics(NodeName self, Map<NodeName, NodeRoutes> ro
         if (all.stream().map(Use::options).distinct().count() == 1) {
             return Optional.empty();
         }
-        return Optional.of(Cause.ofConfiguration(
+        return Optional.of(Cause.of(
                 CauseKind.TLS_OPTIONS,
                 host,
                 "the routers for " + host + " have different TLS options",
                 all.stream()
                         .map(use -> use.node + " has " + use.options)
                         .collect(Collectors.joining(", ", "", "; Traefik applies one set of options to a host")),
-                "Give all routers for " + host + " the same tls.options, on all nodes.",
-                now));
+                "Give all routers for " + host + " the same tls.options, on all nodes."));
     }
 
     private boolean isMissingHere(Use use) {
@@ -127,13 +125,12 @@ record TlsOptionsMismatchDiagnostics(NodeName self, Map<NodeName, NodeRoutes> ro
     private Cause missing(List<Use> uses) {
         Use first = uses.getFirst();
         long more = uses.stream().map(Use::host).distinct().count() - 1;
-        return Cause.ofConfiguration(
+        return Cause.of(
                 CauseKind.TLS_OPTIONS,
                 first.options,
                 self + " serves " + first.host + (more > 0 ? " and " + more + " more" : "")
                         + " without the TLS options " + first.options,
                 "no file in Traefik's directory on " + self + " defines these options the way " + first.node + " does",
-                "Copy the definition of " + first.options + " from " + first.node + " to " + self + ".",
-                now);
+                "Copy the definition of " + first.options + " from " + first.node + " to " + self + ".");
     }
 }

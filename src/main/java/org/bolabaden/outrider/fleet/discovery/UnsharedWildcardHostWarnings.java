@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.fleet.discovery;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +18,7 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
 record UnsharedWildcardHostWarnings(Map<NodeName, NodeRoutes> routesByNode, DiscoveryRules rules) {
 
     /** Returns a note for each. It is no fault: the pattern may be meant for its own node. */
-    Stream<Cause> notes(Instant now) {
+    Stream<Cause> notes() {
         Map<ClaimedHost, List<String>> nodes = new TreeMap<>();
         new TreeMap<>(routesByNode)
                 .forEach((node, routes) -> routes.patterns()
@@ -28,23 +27,19 @@ record UnsharedWildcardHostWarnings(Map<NodeName, NodeRoutes> routesByNode, Disc
                                 .add(node.value())));
         return nodes.entrySet().stream()
                 .filter(one -> one.getValue().size() < routesByNode.size() && !rules.hasEntry(one.getKey()))
-                .map(one -> note(one.getKey(), String.join(", ", one.getValue()), now));
+                .map(one -> note(one.getKey(), String.join(", ", one.getValue())));
     }
 
-    private static Cause note(ClaimedHost pattern, String nodes, Instant now) {
-        return new Cause(
-                CauseKind.PATTERN,
-                pattern.text(),
-                Condition.WELL,
-                pattern + " is served only by " + nodes,
-                "",
-                "other nodes serve a host pattern only if services.yaml names" + " it: "
-                        + WildcardHostReport.entry(pattern),
-                "Add that line; to see which routers it would share, run"
-                        + " 'outrider discovered' on a node that serves the pattern. If a"
-                        + " container is meant for its node alone, give it the label outrider.copies=this-node-only.",
-                now,
-                Cause.About.CONFIGURATION,
-                List.of());
+    private static Cause note(ClaimedHost pattern, String nodes) {
+        return Cause.of(
+                        CauseKind.PATTERN,
+                        pattern.text(),
+                        pattern + " is served only by " + nodes,
+                        "other nodes serve a host pattern only if services.yaml names" + " it: "
+                                + WildcardHostReport.entry(pattern),
+                        "Add that line; to see which routers it would share, run"
+                                + " 'outrider discovered' on a node that serves the pattern. If a"
+                                + " container is meant for its node alone, give it the label outrider.copies=this-node-only.")
+                .as(Condition.WELL);
     }
 }

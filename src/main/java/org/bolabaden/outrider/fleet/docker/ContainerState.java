@@ -3,6 +3,7 @@ package org.bolabaden.outrider.fleet.docker;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
 /**
@@ -10,10 +11,23 @@ import org.bolabaden.outrider.support.observe.PrintableText;
  *
  * @param description a sentence for the operator. It has no age in it, so it changes only with the state
  */
-public record ContainerState(Kind kind, String container, String description) {
+public record ContainerState(Kind kind, String container, String description, Detail detail) {
 
-    /** How the words end for a container that a clean-up has removed. */
-    public static final String PRUNED = " was removed by a prune";
+    /** What else is known of a container that does not serve. */
+    public enum Detail implements LowerCaseEnum {
+        NONE,
+        NEVER_STARTED,
+        STARTING,
+        PRUNED,
+        /** It was removed, while the rest of its Compose project runs. */
+        VANISHED,
+        /** Its node was restored without it. */
+        NOT_RESTORED
+    }
+
+    public ContainerState(Kind kind, String container, String description) {
+        this(kind, container, description, Detail.NONE);
+    }
 
     /** The field by which {@link ContainerTransitionTracker} marks a container that was killed, and not by Docker. */
     static final String KILLED_BY_OTHERS = "KilledByOthers";
@@ -26,7 +40,6 @@ public record ContainerState(Kind kind, String container, String description) {
     private static final Set<String> STOPPED_CODES = Set.of("", "0", "130", "137", "143");
 
     private static final int MAX_ERROR = 200;
-    private static final String NEVER_STARTED = " was created, and has not started";
 
     /** The states, in the order in which they count if several containers have the same labels. */
     public enum Kind {
@@ -38,14 +51,6 @@ public record ContainerState(Kind kind, String container, String description) {
         /** A program that starts containers on demand has stopped the container. */
         SLEEPS,
         STOPPED
-    }
-
-    /**
-     * Returns true if these {@link #description} are those of a container that has never run. The peers get only the
-     * words.
-     */
-    public static boolean isNeverStarted(String description) {
-        return description.contains(NEVER_STARTED);
     }
 
     /** Returns true if Docker would list the container without {@code --all}. */
@@ -91,12 +96,13 @@ public record ContainerState(Kind kind, String container, String description) {
         if (isRunning(listed)) {
             return ofRunning(listed, name, says);
         }
-        String description = says + (state.equals("created") ? NEVER_STARTED : " exited") + end;
+        Detail detail = state.equals("created") ? Detail.NEVER_STARTED : Detail.NONE;
+        String description = says + (detail == Detail.NONE ? " exited" : " was created, and has not started") + end;
         if (memory || listed.has(KILLED_BY_OTHERS) || !error.isEmpty() || !(stopped || STOPPED_CODES.contains(code))) {
-            return new ContainerState(Kind.CRASHED, name, description);
+            return new ContainerState(Kind.CRASHED, name, description, detail);
         }
         boolean onDemand = container.label("sablier.enable").orElse("").equalsIgnoreCase("true");
-        return new ContainerState(onDemand ? Kind.SLEEPS : Kind.STOPPED, name, description);
+        return new ContainerState(onDemand ? Kind.SLEEPS : Kind.STOPPED, name, description, detail);
     }
 
     private static ContainerState ofRunning(JsonNode listed, String name, String says) {
@@ -104,7 +110,8 @@ public record ContainerState(Kind kind, String container, String description) {
             return new ContainerState(Kind.UNREADY, name, says + " is paused");
         }
         return UnreadyContainer.of(listed)
-                .map(unready -> new ContainerState(Kind.UNREADY, name, unready.toString()))
+                .map(unready -> new ContainerState(
+                        Kind.UNREADY, name, unready.toString(), unready.starting() ? Detail.STARTING : Detail.NONE))
                 .orElseGet(() -> new ContainerState(Kind.RUNS, name, says + " runs"));
     }
 }

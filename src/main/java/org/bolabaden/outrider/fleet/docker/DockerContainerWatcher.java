@@ -19,6 +19,8 @@ import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.events.EventSink;
+import org.bolabaden.outrider.support.events.Fault;
+import org.bolabaden.outrider.support.events.Faults;
 import org.bolabaden.outrider.support.observe.KeyedMemoizer;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
@@ -39,7 +41,7 @@ public final class DockerContainerWatcher implements Stage {
 
     private final Runnable changed;
     private final Runnable eventListener;
-    private final EventSink events;
+
     private final InstantSource clock;
     private final PeriodicWorker worker;
     private volatile Optional<Path> socket = Optional.empty();
@@ -69,7 +71,7 @@ public final class DockerContainerWatcher implements Stage {
             new ContainerStates(Map.of(), RequesterIndex.of(List.of()), Set.of(), List.of(), ContainerActivity.NONE);
     private Instant listedAt = Instant.EPOCH;
 
-    private int failures;
+    private final Faults faults;
 
     /** Docker's list of all containers, as it came and as it was read. */
     public record Listing(JsonNode json, List<ListedContainer> containers) {}
@@ -84,7 +86,7 @@ public final class DockerContainerWatcher implements Stage {
 
         this.changed = changed;
         this.eventListener = eventListener;
-        this.events = events;
+        this.faults = new Faults(events);
         this.clock = clock;
         this.worker = new PeriodicWorker(
                 "docker",
@@ -121,6 +123,7 @@ public final class DockerContainerWatcher implements Stage {
         Optional<Path> path = socket;
         if (path.isEmpty()) {
             seen = Optional.empty();
+            faults.clear();
             return SILENCE;
         }
         DockerApi api = new DockerApi(path.get());
@@ -138,16 +141,18 @@ public final class DockerContainerWatcher implements Stage {
         } catch (IOException gone) {
             // A silent event stream is no fault yet. A hung Docker will not answer the next request either, while an
             // idle one will.
-            if (gone instanceof SocketTimeoutException && failures == 0 && !listedAt.isBefore(begun)) {
+            if (gone instanceof SocketTimeoutException && faults.isEmpty() && !listedAt.isBefore(begun)) {
                 return Duration.ZERO;
             }
 
-            if (++failures == REPORTED_AT) {
-                events.emit(Event.warn("docker_failed")
-                        .reason(gone.getMessage()
-                                + "; Outrider uses the last known containers; check that Docker is running"
-                                + " and that discovery.docker in watcher.yaml names Docker's socket"));
-            }
+            faults.set(Fault.ofPart(
+                            Event.warn("docker_failed")
+                                    .reason(gone.getMessage()
+                                            + "; Outrider uses the last known containers; check that Docker is running"
+                                            + " and that discovery.docker in watcher.yaml names Docker's socket"),
+                            "Docker does not answer",
+                            "Start Docker, so that new containers are found. If 'docker ps' works, restart the socket proxy, or correct discovery.docker in watcher.yaml.")
+                    .inARow(REPORTED_AT));
             return AFTER_FAULT;
         } finally {
             subscribed = false;
@@ -213,10 +218,7 @@ public final class DockerContainerWatcher implements Stage {
         listedAt = now;
 
         subscribed = true;
-        if (failures >= REPORTED_AT) {
-            events.emit(Event.info("docker_recovered").reason(api.socket() + " answers"));
-        }
-        failures = 0;
+        faults.clear();
         publish();
     }
 

@@ -86,7 +86,10 @@ final class PrunedContainers {
 
     private void remember(Container container) {
         ContainerState state = new ContainerState(
-                ContainerState.Kind.STOPPED, "", "its stopped container " + container.place() + ContainerState.PRUNED);
+                ContainerState.Kind.STOPPED,
+                "",
+                "its stopped container " + container.place() + " was removed by a prune",
+                ContainerState.Detail.PRUNED);
         OutriderLabels.requests(container).forEach(request -> byRequest.put(request, state));
         while (byRequest.size() > MAX) {
             byRequest.pollFirstEntry();

@@ -9,8 +9,6 @@ import java.util.Optional;
  * @param starting true if the check has no verdict yet, false if it says unhealthy
  */
 public record UnreadyContainer(Container container, boolean starting) {
-    /** How the words about a starting container end. The peers of every release get only those words. */
-    public static final String STARTING = " starting: its health check has not passed yet";
 
     static Optional<UnreadyContainer> of(JsonNode one) {
         Container container = ContainerListParser.container(one);
@@ -22,6 +20,7 @@ public record UnreadyContainer(Container container, boolean starting) {
 
     @Override
     public String toString() {
-        return "Docker calls " + container.place() + (starting ? STARTING : " unhealthy");
+        return "Docker calls " + container.place()
+                + (starting ? " starting: its health check has not passed yet" : " unhealthy");
     }
 }

@@ -2,8 +2,7 @@ package org.bolabaden.outrider.fleet.gone;
 
 import java.time.Instant;
 import java.util.Optional;
-import org.bolabaden.outrider.fleet.docker.ContainerState;
-import org.bolabaden.outrider.fleet.docker.UnreadyContainer;
+import org.bolabaden.outrider.fleet.docker.ContainerState.Detail;
 
 /**
  * A node's statement that it has served a name, and does not now.
@@ -12,17 +11,20 @@ import org.bolabaden.outrider.fleet.docker.UnreadyContainer;
  * @param why a sentence for the operator, in Docker's words if it has any
  * @param container the name of the container; empty if it is not known
  */
-public record GoneNote(RouteClaimKey key, GoneReason reason, Instant since, String why, String container) {
+public record GoneNote(
+        RouteClaimKey key, GoneReason reason, Instant since, String why, String container, Detail detail) {
 
-    private static final String NOT_RESTORED = "the node was restored without its container";
-    private static final String VANISHED = " was removed, while the rest of its Compose project runs";
+    public GoneNote(RouteClaimKey key, GoneReason reason, Instant since, String why) {
+        this(key, reason, since, why, "", Detail.NONE);
+    }
 
     /**
      * Returns a name that a restored node has yet to get back. It counts as stopped, which the peers of every release
      * know.
      */
     public static GoneNote notRestored(RouteClaimKey key, Instant now) {
-        return new GoneNote(key, GoneReason.STOPPED, now, NOT_RESTORED, "");
+        return new GoneNote(
+                key, GoneReason.STOPPED, now, "the node was restored without its container", "", Detail.NOT_RESTORED);
     }
 
     /**
@@ -34,29 +36,31 @@ public record GoneNote(RouteClaimKey key, GoneReason reason, Instant since, Stri
                 key,
                 GoneReason.REMOVED,
                 since,
-                vanished.map(container -> "its container " + container + VANISHED)
+                vanished.map(container -> "its container " + container
+                                + " was removed, while the rest of its Compose project runs")
                         .orElse("its container was removed"),
-                "");
+                "",
+                vanished.isPresent() ? Detail.VANISHED : Detail.NONE);
     }
 
     boolean hasVanished() {
-        return why.endsWith(VANISHED);
+        return detail == Detail.VANISHED;
     }
 
     public boolean isNotRestored() {
-        return why.equals(NOT_RESTORED);
+        return detail == Detail.NOT_RESTORED;
     }
 
     public boolean hasNeverStarted() {
-        return ContainerState.isNeverStarted(why);
+        return detail == Detail.NEVER_STARTED;
     }
 
     public boolean isStarting() {
-        return why.endsWith(UnreadyContainer.STARTING);
+        return detail == Detail.STARTING;
     }
 
     boolean isPruned() {
-        return why.endsWith(ContainerState.PRUNED);
+        return detail == Detail.PRUNED;
     }
 
     /** Returns true if the container has crashed, and Docker has removed it at once. */

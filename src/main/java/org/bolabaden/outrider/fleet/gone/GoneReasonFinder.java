@@ -96,7 +96,7 @@ public record GoneReasonFinder(
         String rest = state.kind() == ContainerState.Kind.RUNS && !label
                 ? ", but Traefik has no router " + key.requester()
                 : "";
-        return new GoneNote(key, reason, since, state.description() + rest, state.container());
+        return new GoneNote(key, reason, since, state.description() + rest, state.container(), state.detail());
     }
 
     private GoneNote unknown(RouteClaimKey key, Instant since) {
@@ -104,6 +104,6 @@ public record GoneReasonFinder(
                 ? "its container no longer runs"
                 : "Traefik no longer has the router " + key.requester();
         String why = asksDocker ? "" : ", and without discovery.docker Outrider cannot tell why";
-        return new GoneNote(key, GoneReason.UNKNOWN, since, what + why, "");
+        return new GoneNote(key, GoneReason.UNKNOWN, since, what + why);
     }
 }

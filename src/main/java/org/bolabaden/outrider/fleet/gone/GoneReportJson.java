@@ -4,8 +4,11 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.docker.ContainerState.Detail;
 import org.bolabaden.outrider.support.json.JsonRecord;
 import org.bolabaden.outrider.support.json.SkipIfInvalidRecord;
 import org.bolabaden.outrider.support.names.HostName;
@@ -32,8 +35,31 @@ public record GoneReportJson(
             String absence,
             Instant since,
             String why,
-            String container)
+            String container,
+            Optional<String> detail)
             implements SkipIfInvalidRecord {
+
+        // What 0.8.0 has stored or reported has the detail only in these words.
+        private static final Map<String, Detail> IN_WORDS = Map.of(
+                "and has not started",
+                Detail.NEVER_STARTED,
+                " starting: ",
+                Detail.STARTING,
+                "removed by a prune",
+                Detail.PRUNED,
+                "the rest of its Compose project",
+                Detail.VANISHED,
+                "was restored without",
+                Detail.NOT_RESTORED);
+
+        private Detail readDetail() {
+            return detail.map(word -> LowerCaseEnum.of(Detail.values(), word))
+                    .orElseGet(() -> IN_WORDS.keySet().stream()
+                            .filter(why::contains)
+                            .findFirst()
+                            .map(IN_WORDS::get))
+                    .orElse(Detail.NONE);
+        }
 
         static Missing of(GoneNote one) {
             RouteClaimKey key = one.key();
@@ -45,7 +71,8 @@ public record GoneReportJson(
                     one.reason().word(),
                     one.since(),
                     one.why(),
-                    one.container());
+                    one.container(),
+                    Optional.of(one.detail().word()));
         }
 
         Stream<GoneNote> read() {
@@ -60,7 +87,8 @@ public record GoneReportJson(
                             LowerCaseEnum.of(GoneReason.values(), absence).orElse(GoneReason.UNKNOWN),
                             since,
                             line(why),
-                            container.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,252}") ? container : ""));
+                            container.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,252}") ? container : "",
+                            readDetail()));
         }
     }
 

@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.fleet.gone;
 
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -97,45 +96,48 @@ public record GoneServices(List<GoneService> all, Set<NodeName> dead, Set<NodeNa
     }
 
     /** Returns the causes for stopped containers. A dead node has a cause of its own. */
-    public Stream<Cause> causes(Instant now) {
+    public Stream<Cause> causes() {
         Map<ServiceName, List<GoneService>> lost = new TreeMap<>(down());
         all.stream().filter(GoneService::hasVanished).forEach(gone -> lost.putIfAbsent(gone.service(), List.of(gone)));
         return Stream.concat(
-                lost.values().stream().flatMap(copies -> outage(copies, now).stream()),
+                lost.values().stream().flatMap(copies -> outage(copies).stream()),
                 all.stream()
                         .filter(gone -> gone.replaced() && gone.isFault() && !gone.drained())
                         .map(gone -> Cause.ofService(
-                                CauseKind.CRASHED,
-                                gone.service().value(),
-                                "a copy of " + gone.service() + " on " + gone.node() + " has failed",
-                                gone.sentence(),
-                                remedy(gone),
-                                now))
+                                        CauseKind.CRASHED,
+                                        gone.service().value(),
+                                        "a copy of " + gone.service() + " on " + gone.node() + " has failed",
+                                        gone.sentence(),
+                                        remedy(gone))
+                                .marked(Set.of(Cause.Mark.OWNERS_REMEDY)))
                         .collect(Collectors.toMap(Cause::key, cause -> cause, (first, _) -> first, TreeMap::new))
                         .values()
                         .stream());
     }
 
-    private static Optional<Cause> outage(List<GoneService> copies, Instant now) {
+    private static Optional<Cause> outage(List<GoneService> copies) {
         return copies.stream()
                 .filter(gone -> gone.note().reason() != GoneReason.NODE_DEAD && !gone.drained())
                 .filter(gone -> gone.note().reason() != GoneReason.STOPPING)
                 .findFirst()
                 .map(first -> Cause.ofOutage(
-                        CauseKind.GONE,
-                        first.service().value(),
-                        first.service() + " is down",
-                        copies.stream().map(GoneService::sentence).distinct().collect(Collectors.joining("; ")),
-                        remedy(first),
-                        now,
-                        List.of(first.service().value())));
+                                CauseKind.GONE,
+                                first.service().value(),
+                                first.service() + " is down",
+                                copies.stream()
+                                        .map(GoneService::sentence)
+                                        .distinct()
+                                        .collect(Collectors.joining("; ")),
+                                remedy(first),
+                                List.of(first.service().value()))
+                        .marked(Set.of(Cause.Mark.OWNERS_REMEDY)));
     }
 
     private static String remedy(GoneService gone) {
         String container = gone.note().container();
         String forget = "'outrider forget " + gone.service() + "'";
         if (gone.note().isStarting()) {
-            return "On " + gone.node() + ", 'docker logs " + container + "' shows its startup progress.";
+            return "On " + gone.node() + ", read 'docker logs " + container + "' for its startup progress.";
         }
         if (container.isEmpty()) {
             return "Start its container on " + gone.node() + " again. If it is gone on purpose: " + forget

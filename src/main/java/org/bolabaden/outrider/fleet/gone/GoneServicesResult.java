@@ -144,12 +144,11 @@ public record GoneServicesResult(
                     RouteClaimKey.of(claim),
                     GoneReason.UNKNOWN,
                     claim.gone().get(),
-                    "its container is gone, and its node reports no reason",
-                    ""));
+                    "its container is gone, and its node reports no reason"));
         }
         String why = claim.node() + " is dead: neither its Outrider nor its proxy answers";
         return Optional.ofNullable(dead.get(claim.node()))
-                .map(alive -> new GoneNote(RouteClaimKey.of(claim), GoneReason.NODE_DEAD, alive, why, ""));
+                .map(alive -> new GoneNote(RouteClaimKey.of(claim), GoneReason.NODE_DEAD, alive, why));
     }
 
     private static GoneService judged(

@@ -81,28 +81,29 @@ record HolderConflictDiagnostics(HolderStep step, HolderRecord holder, Instant s
 
     private Cause down(HolderCandidate candidate) {
         return Cause.ofOutage(
-                CauseKind.SECOND_COPY,
-                name() + " " + candidate.node(),
-                name() + " is down: the copy on " + candidate.node() + " is denied traffic",
-                text().description(),
-                "If " + candidate.id() + " has the data, remove any other copy"
-                        + (step.canBeForgotten(holder) ? " and run " + text().forget() : "")
-                        + ". If not, remove it and start " + holder.id() + ".",
-                since,
-                List.of(name()));
+                        CauseKind.SECOND_COPY,
+                        name() + " " + candidate.node(),
+                        name() + " is down: the copy on " + candidate.node() + " is denied traffic",
+                        text().description(),
+                        "If " + candidate.id() + " has the data, remove any other copy"
+                                + (step.canBeForgotten(holder) ? " and run " + text().forget() : "")
+                                + ". If not, remove it and start " + holder.id() + ".",
+                        List.of(name()))
+                .began(since);
     }
 
     private Cause twoCopies(HolderCandidate candidate, String how) {
         return Cause.ofOutage(
-                CauseKind.TWO_COPIES,
-                name(),
-                "two copies of " + name() + " have served clients",
-                candidate.id() + " " + how,
-                "Compare their data, and run 'docker compose down' for one of them. If you remove " + holder.id()
-                        + ", also run " + text().forget()
-                        + ". If they share their data or need none, label every copy outrider.copies=pool.",
-                since,
-                List.of());
+                        CauseKind.TWO_COPIES,
+                        name(),
+                        "two copies of " + name() + " have served clients",
+                        candidate.id() + " " + how,
+                        "Compare their data, and run 'docker compose down' for one of them. If you remove "
+                                + holder.id()
+                                + ", also run " + text().forget()
+                                + ". If they share their data or need none, label every copy outrider.copies=pool.",
+                        List.of())
+                .began(since);
     }
 
     private Cause secondCopy(HolderCandidate candidate) {
@@ -111,46 +112,45 @@ record HolderConflictDiagnostics(HolderStep step, HolderRecord holder, Instant s
                 && candidate.node().equals(step.fleet().self());
         boolean unseen = !holder.place().isPort()
                 && candidate.id().application().project().isEmpty();
-        return Cause.ofConfiguration(
-                CauseKind.SECOND_COPY,
-                name() + " " + candidate.node(),
-                "a second copy of " + name() + " on " + candidate.node() + " is denied traffic",
-                text().whyRefused(candidate),
-                "If " + candidate.id() + " was started by mistake, run 'docker compose down' for it."
-                        + (early ? " This node's own Traefik still serves it for some seconds after each start." : "")
-                        + (unseen
-                                ? " Without discovery.docker, set the header " + CopyPolicy.HEADER
-                                        + " in place of the label."
-                                : ""),
-                since);
+        return Cause.of(
+                        CauseKind.SECOND_COPY,
+                        name() + " " + candidate.node(),
+                        "a second copy of " + name() + " on " + candidate.node() + " is denied traffic",
+                        text().whyRefused(candidate),
+                        "If " + candidate.id() + " was started by mistake, run 'docker compose down' for it."
+                                + (early
+                                        ? " This node's own Traefik still serves it for some seconds after each start."
+                                        : "")
+                                + (unseen
+                                        ? " Without discovery.docker, set the header " + CopyPolicy.HEADER
+                                                + " in place of the label."
+                                        : ""))
+                .began(since);
     }
 
     private Cause waiting() {
         return Cause.ofOutage(
-                CauseKind.TURN,
-                name(),
-                name() + " is unavailable through this node",
-                HolderText.WAITS,
-                "'outrider peers' shows which nodes do not answer. If they stay silent until the wait ends,"
-                        + " this node uses the"
-                        + " copy that it last knew as active.",
-                since,
-                List.of(name()));
+                        CauseKind.TURN,
+                        name(),
+                        name() + " is unavailable through this node",
+                        HolderText.WAITS,
+                        "Run 'outrider peers' to see which nodes do not answer. If they stay silent until the wait ends,"
+                                + " this node uses the"
+                                + " copy that it last knew as active.",
+                        List.of(name()))
+                .began(since);
     }
 
     private Cause byOwnRecord() {
-        return new Cause(
-                CauseKind.OWN_RECORD,
-                name(),
-                Condition.WELL,
-                name() + " is served by the copy that this node last knew as active",
-                "",
-                "no other node has answered since this one started",
-                "If you have handed " + name()
-                        + " over to another node meanwhile, stop the copy here: it has old data.",
-                since,
-                Cause.About.CONFIGURATION,
-                List.of());
+        return Cause.of(
+                        CauseKind.OWN_RECORD,
+                        name(),
+                        name() + " is served by the copy that this node last knew as active",
+                        "no other node has answered since this one started",
+                        "If you have handed " + name()
+                                + " over to another node meanwhile, stop the copy here: it has old data.")
+                .as(Condition.WELL)
+                .began(since);
     }
 
     private Stream<HolderCandidate> candidates() {

@@ -53,13 +53,13 @@ public record HolderReporter(HolderStep step) {
         String name = new HolderText(step, holder).name();
         String drains = unheard.map(node -> "'outrider drain " + node + "'").collect(Collectors.joining(" and "));
         return Cause.ofOutage(
-                CauseKind.TURN,
-                name,
-                name + " is unavailable through this node",
-                why,
-                "Fix the network link. If the unreachable nodes are really down, run " + drains + " here.",
-                since,
-                List.of(name));
+                        CauseKind.TURN,
+                        name,
+                        name + " is unavailable through this node",
+                        why,
+                        "Fix the network link. If the unreachable nodes are really down, run " + drains + " here.",
+                        List.of(name))
+                .began(since);
     }
 
     private Optional<Cause> standIn(HolderRecord holder, Instant since) {
@@ -69,19 +69,16 @@ public record HolderReporter(HolderStep step) {
             return Optional.empty();
         }
         String name = new HolderText(step, holder).name();
-        return Optional.of(new Cause(
-                CauseKind.STAND_IN,
-                name,
-                Condition.WELL,
-                name + " can fail over to a standby copy",
-                "",
-                "with one-at-a-time, the copy on " + nodes.get(1) + " takes the writes while that on "
-                        + nodes.getFirst() + " is down or drained, and Outrider copies no data between them",
-                "If each copy has its own data, as databases do, set the label outrider.copies: single"
-                        + " on each container. Then no other copy ever takes over.",
-                since,
-                Cause.About.CONFIGURATION,
-                List.of()));
+        return Optional.of(Cause.of(
+                        CauseKind.STAND_IN,
+                        name,
+                        name + " can fail over to a standby copy",
+                        "with one-at-a-time, the copy on " + nodes.get(1) + " takes the writes while that on "
+                                + nodes.getFirst() + " is down or drained, and Outrider copies no data between them",
+                        "If each copy has its own data, as databases do, set the label outrider.copies: single"
+                                + " on each container. Then no other copy ever takes over.")
+                .as(Condition.WELL)
+                .began(since));
     }
 
     /** Returns an event for each holder and each turn that has changed since those records. */

@@ -27,6 +27,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.events.Cause;
 import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.events.EventSink;
+import org.bolabaden.outrider.support.events.Faults;
 import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.ObservableValue;
@@ -43,6 +44,7 @@ public final class FleetMembershipManager {
 
     private final Inputs inputs;
     private final EventSink events;
+    private final Faults removal;
     private final InstantSource clock;
     private final MemberListFile file;
     private final FailureReportingStateWriter stateWriter;
@@ -77,9 +79,8 @@ public final class FleetMembershipManager {
         this.ownAddresses = inputs.machine().get();
         this.members = read();
         this.self = members.self().orElse(settings.node());
-        if (members.isRemoved()) {
-            events.emit(MembershipDiagnostics.removal(members));
-        }
+        this.removal = new Faults(events);
+        removal.set(MembershipDiagnostics.removal(members));
     }
 
     private MemberList read() {
@@ -216,9 +217,6 @@ public final class FleetMembershipManager {
         calls.expire(
                 Collections.max(List.of(MIN_SILENCE, settings.peers().interval().multipliedBy(POLLS_MISSED))),
                 clock.instant());
-        if (stateWriter.isBehind()) {
-            keep();
-        }
     }
 
     /** Returns the registry version of each node that answers this one or polls it. */
@@ -295,9 +293,7 @@ public final class FleetMembershipManager {
             return;
         }
         members = after;
-        if (after.isRemoved() != before.isRemoved()) {
-            events.emit(after.isRemoved() ? MembershipDiagnostics.removal(after) : MembershipDiagnostics.readmission());
-        }
+        removal.set(MembershipDiagnostics.removal(after));
         // A node that has never had a peer has nothing to remember.
         if (!before.addresses().isEmpty()
                 || !after.addresses().isEmpty()
@@ -310,6 +306,6 @@ public final class FleetMembershipManager {
     }
 
     private void keep() {
-        inputs.disk().execute(() -> stateWriter.write(() -> file.write(members)));
+        inputs.disk().execute(() -> stateWriter.keep(() -> file.write(members)));
     }
 }

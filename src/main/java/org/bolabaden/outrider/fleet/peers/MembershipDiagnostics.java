@@ -10,6 +10,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.events.Cause;
 import org.bolabaden.outrider.support.events.CauseKind;
 import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.Fault;
 import org.bolabaden.outrider.support.names.HostName;
 
 /** The causes and events about who is in the fleet. Pure. */
@@ -19,18 +20,10 @@ record MembershipDiagnostics(MemberList members, Peers peers, Instant now) {
     private static final String UNINSTALL = "'sudo outrider uninstall --force'";
 
     List<Cause> of(List<LastIncomingPolls.Call> calls) {
-        if (members.isRemoved()) {
-            return List.of(Cause.ofOutage(
-                    CauseKind.REMOVED,
-                    "",
-                    "this node was removed from the fleet",
-                    whyRemoved(members),
-                    "If that is intended, run here: " + UNINSTALL + ". If not, list it again on a node of the fleet, by"
-                            + " 'sudo outrider node add' or in services.yaml.",
-                    now,
-                    List.of()));
-        }
-        return calls.stream().flatMap(call -> of(call).stream()).toList();
+        return calls.stream()
+                .filter(_ -> !members.isRemoved())
+                .flatMap(call -> of(call).stream())
+                .toList();
     }
 
     private Optional<Cause> of(LastIncomingPolls.Call call) {
@@ -79,15 +72,23 @@ record MembershipDiagnostics(MemberList members, Peers peers, Instant now) {
     }
 
     private Optional<Cause> cause(CauseKind kind, NodeName node, String title, String why, String remedy) {
-        return Optional.of(Cause.ofConfiguration(kind, node.value(), title, why, remedy, now));
+        return Optional.of(Cause.of(kind, node.value(), title, why, remedy));
     }
 
-    static Event removal(MemberList members) {
-        return Event.warn("node_removed").reason("this node was removed from the fleet: " + whyRemoved(members));
-    }
-
-    static Event readmission() {
-        return Event.info("node_readmitted").reason("the fleet lists this node again");
+    static Optional<Fault> removal(MemberList members) {
+        String title = "this node was removed from the fleet";
+        return Optional.of(members)
+                .filter(MemberList::isRemoved)
+                .map(MembershipDiagnostics::whyRemoved)
+                .map(why -> Fault.of(Event.warn("node_removed").reason(title + ": " + why))
+                        .shownAs(Cause.ofOutage(
+                                CauseKind.REMOVED,
+                                "",
+                                title,
+                                why,
+                                "If that is intended, run here: " + UNINSTALL
+                                        + ". If not, list it again on a node of the fleet, by 'sudo outrider node add' or in services.yaml.",
+                                List.of())));
     }
 
     static Event returned(NodeName node, PeerRequestSender sender) {

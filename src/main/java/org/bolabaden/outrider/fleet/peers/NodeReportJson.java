@@ -41,6 +41,7 @@ import org.bolabaden.outrider.health.drain.LocalDrains;
 import org.bolabaden.outrider.health.drain.RemainingSessions;
 import org.bolabaden.outrider.health.drain.SiteHoldsJson;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.support.events.Cause;
 import org.bolabaden.outrider.support.events.RequestPathStep;
 import org.bolabaden.outrider.support.events.RequestPathStepFault;
 import org.bolabaden.outrider.support.events.SiteRequestPathFault;
@@ -129,7 +130,8 @@ public record NodeReportJson(
             String title,
             String why,
             String next,
-            boolean outage)
+            boolean outage,
+            Optional<List<String>> marks)
             implements SkipIfInvalidRecord {
 
         static FaultJson of(SiteRequestPathFault name) {
@@ -142,14 +144,30 @@ public record NodeReportJson(
                     fault.title(),
                     fault.why(),
                     fault.next(),
-                    fault.outage());
+                    fault.outage(),
+                    Optional.of(fault.marks().stream()
+                                    .map(Cause.Mark::word)
+                                    .sorted()
+                                    .toList())
+                            .filter(some -> !some.isEmpty()));
         }
 
         /** Returns the fault, unless it is of a step that a later release has added. */
         Optional<SiteRequestPathFault> toFault() {
             return LowerCaseEnum.of(RequestPathStep.values(), step)
                     .map(known -> new SiteRequestPathFault(
-                            host, service, new RequestPathStepFault(known, kind, title, why, next, outage)));
+                            host,
+                            service,
+                            new RequestPathStepFault(
+                                    known,
+                                    kind,
+                                    title,
+                                    why,
+                                    next,
+                                    outage,
+                                    marks.orElse(List.of()).stream()
+                                            .flatMap(mark -> LowerCaseEnum.of(Cause.Mark.values(), mark).stream())
+                                            .collect(Collectors.toSet()))));
         }
     }
 
@@ -327,7 +345,8 @@ public record NodeReportJson(
                 drain.until(),
                 drain.forced(),
                 by,
-                drain.closure());
+                drain.closure(),
+                drain.purpose());
     }
 
     private static String printable(String text) {

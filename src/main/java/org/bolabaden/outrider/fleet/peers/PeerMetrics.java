@@ -9,6 +9,11 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.support.events.FaultKey;
+import org.bolabaden.outrider.support.events.FaultKind;
+import org.bolabaden.outrider.support.events.Faults;
 import org.bolabaden.outrider.support.observe.DynamicLabelMeters;
 
 /**
@@ -24,7 +29,7 @@ import org.bolabaden.outrider.support.observe.DynamicLabelMeters;
 record PeerMetrics(
         Supplier<Peers> peers,
         Supplier<String> registry,
-        Supplier<PeerDisagreements> disagreements,
+        Map<NodeName, Faults> disagreements,
         BooleanSupplier storeReached,
         LongSupplier observed) {
     void register(DynamicLabelMeters meters) {
@@ -57,10 +62,9 @@ record PeerMetrics(
     }
 
     private long disagreements(Peer peer) {
-        return disagreements.get().open().entrySet().stream()
-                .filter(entry -> entry.getKey() instanceof PeerDisagreements.Verdicts
-                        && entry.getKey().peer().equals(peer.node())
-                        && entry.getValue().reported())
+        return Stream.ofNullable(disagreements.get(peer.node()))
+                .flatMap(faults -> faults.present().stream())
+                .filter(fault -> FaultKey.of(fault.event()).isOf(FaultKind.VERDICTS))
                 .count();
     }
 

@@ -249,8 +249,9 @@ final class PeerPoller implements AutoCloseable {
             NodeReport received =
                     settings.tokenFile().isPresent() || isProvenByConnection(response) ? sent : sent.unproven();
             if (!received.node().couldBe(target.about())) {
-                return fail("it is the sidecar of " + received.node() + ", expected that of " + peer
-                        + "; check that node's address in services.yaml or peers.list");
+                return fail(
+                        "it is the sidecar of " + received.node() + ", expected that of " + peer
+                                + "; correct 'node:' in watcher.yaml there, or that node's address in services.yaml or peers.list");
             }
             tag = response.tag();
             // Unchanged routes and holders keep their object, so that later comparisons succeed by identity.

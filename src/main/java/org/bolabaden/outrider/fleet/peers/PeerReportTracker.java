@@ -11,11 +11,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.LocalInterfaceAddresses;
 import org.bolabaden.outrider.config.registry.PeerList;
@@ -34,6 +35,7 @@ import org.bolabaden.outrider.support.events.Cause;
 import org.bolabaden.outrider.support.events.DiagnosticsProvider;
 import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.events.EventSink;
+import org.bolabaden.outrider.support.events.Faults;
 import org.bolabaden.outrider.support.files.BackgroundWriter;
 import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -68,7 +70,7 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider {
     private final Object changing = new Object();
     private volatile Peers peers = Peers.NONE;
     private final ObservableValue<LatestPeerReports> latestReports = new ObservableValue<>(Peers.NONE.latestReports());
-    private volatile PeerDisagreements disagreements = PeerDisagreements.NONE;
+    private final Map<NodeName, Faults> disagreements = new ConcurrentHashMap<>();
     private final BackgroundWriter reportsWriter = new BackgroundWriter("peers-file");
     private final BackgroundWriter membersWriter = new BackgroundWriter("members-file");
     private final FleetMembershipManager membership;
@@ -179,26 +181,19 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider {
         timer = Optional.of(vertx.setPeriodic(
                 TimerCoalescer.millisToNext(Duration.ofMillis(ITERATION_MILLIS)),
                 ITERATION_MILLIS,
-                tick -> vertx.executeBlocking(this::iterate, false)));
+                tick -> vertx.executeBlocking(Executors.callable(this::iterate), false)));
     }
 
-    private PeerDisagreements iterate() {
+    private void iterate() {
         if (iterations.incrementAndGet() % ITERATIONS_PER_ADDRESS_READ == 0
                 && !peers.all().isEmpty()) {
             membership.readAddresses();
         }
         membership.tidy();
-        if (stateWriter.isBehind()) {
-            keep();
-        }
+
         iterationsWithdrawn.set(membership.isRemoved() && !passesOn() ? iterationsWithdrawn.get() + 1 : 0);
         listeners.registry().run();
-        return peers.all().isEmpty() && disagreements.equals(PeerDisagreements.NONE)
-                ? disagreements
-                : compare(
-                        inputs.own().get(),
-                        inputs.running().get(),
-                        inputs.deduplicator().get().assignment());
+        compare(peers);
     }
 
     private boolean passesOn() {
@@ -248,10 +243,7 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider {
 
     @Override
     public List<Cause> causes(Instant now) {
-        return Stream.concat(
-                        membership.causes(now).stream(),
-                        disagreements.causes(inputs.version().get().isPresent(), now).stream())
-                .toList();
+        return membership.causes(now);
     }
 
     @Override
@@ -302,12 +294,23 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider {
         store.publishSoon();
     }
 
-    private PeerDisagreements compare(NodeReport own, Configuration running, HealthCheckAssignment assignment) {
-        PeerDisagreements.Step step =
-                disagreements.after(own, running.registry().backends(), peers, assignment, clock.instant());
-        disagreements = step.next();
-        step.events().forEach(events::emit);
-        return disagreements;
+    private void compare(Peers now) {
+        disagreements.forEach((node, faults) -> {
+            if (now.of(node).isEmpty()) {
+                faults.clear();
+            }
+        });
+        if (!now.all().isEmpty()) {
+            PeerDisagreements finder = new PeerDisagreements(
+                    inputs.own().get(),
+                    inputs.running().get().registry().backends(),
+                    inputs.deduplicator().get().assignment(),
+                    inputs.version().get().isPresent());
+            now.all()
+                    .forEach(peer -> disagreements
+                            .computeIfAbsent(peer.node(), _ -> new Faults(events, clock))
+                            .set(finder.with(peer)));
+        }
     }
 
     /**
@@ -404,7 +407,7 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider {
     }
 
     private void keep() {
-        reportsWriter.submit(() -> stateWriter.write(() -> file.write(peers)));
+        reportsWriter.submit(() -> stateWriter.keep(() -> file.write(peers)));
     }
 
     /** The peers, as they are seen from here. */
@@ -419,7 +422,7 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider {
 
     /** Registers the meters of the peers and of their store. */
     public void register(DynamicLabelMeters meters, Supplier<String> registry, HealthCheckDeduplicator deduplicator) {
-        new PeerMetrics(this::fleet, registry, () -> disagreements, store::isTrusted, deduplicator::observed)
+        new PeerMetrics(this::fleet, registry, disagreements, store::isTrusted, deduplicator::observed)
                 .register(meters);
     }
 

@@ -1,8 +1,6 @@
 package org.bolabaden.outrider.fleet.peers;
 
 import io.vertx.core.Vertx;
-import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +14,8 @@ import org.bolabaden.outrider.config.registry.settings.PeerStateStoreSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.events.EventSink;
+import org.bolabaden.outrider.support.events.Fault;
+import org.bolabaden.outrider.support.events.Faults;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.jspecify.annotations.Nullable;
 
@@ -31,15 +31,13 @@ final class PeerStoreSync implements PeerStoreClient.Listener, AutoCloseable {
 
     private final Vertx vertx;
     private final PeerReportTracker.Inputs inputs;
-    private final EventSink events;
+    private final Faults faults;
     private final InstantSource clock;
     private final Consumer<UnaryOperator<Peers>> change;
     private final AtomicBoolean publishScheduled = new AtomicBoolean();
     private volatile @Nullable OpenStore store;
     private volatile Peers peers = Peers.NONE;
     private volatile boolean trusted;
-    private int failures;
-    private Instant since;
 
     /** The open client of the store, with the settings that it was made from. */
     private record OpenStore(NodeSettings.Peers settings, PeerStoreClient client, long timer) {}
@@ -57,10 +55,9 @@ final class PeerStoreSync implements PeerStoreClient.Listener, AutoCloseable {
             Consumer<UnaryOperator<Peers>> change) {
         this.vertx = vertx;
         this.inputs = inputs;
-        this.events = events;
+        this.faults = new Faults(events, clock);
         this.clock = clock;
         this.change = change;
-        this.since = clock.instant();
     }
 
     /** Follows these peers from now on, through the store that the settings name. */
@@ -72,14 +69,13 @@ final class PeerStoreSync implements PeerStoreClient.Listener, AutoCloseable {
             vertx.cancelTimer(open.timer());
             store = null;
             trusted = false;
+            faults.clear();
         }
         if (store == null && desired.store().isPresent()) {
             PeerStoreClient client = openClient(
                     desired, desired.store().get(), running.settings().node());
             long timer = vertx.setPeriodic(desired.interval().toMillis(), tick -> publishSoon());
             store = new OpenStore(desired, client, timer);
-            failures = 0;
-            since = clock.instant();
             publishSoon();
         }
         if (store != null) {
@@ -147,26 +143,19 @@ final class PeerStoreSync implements PeerStoreClient.Listener, AutoCloseable {
         if (was != trusted) {
             share();
         }
-        if (trusted) {
-            if (failures >= FALL) {
-                events.emit(Event.info("peer_store_back")
-                        .reason("the peers' store is reachable again, so the nodes share the health checks")
-                        .took(Duration.between(since, clock.instant())));
-            }
-            failures = 0;
-            return;
-        }
-        failures++;
-        if (failures == 1) {
-            since = clock.instant();
-        }
-        if (failures == FALL) {
-            String why = fault.orElse("");
-            events.emit(Event.warn("peer_store_lost")
-                    .reason(why + "; this node checks every backend itself, existing drains stay in"
-                            + " force, and new drains reach the peers when the store is back"));
-            change.accept(
-                    now -> now.isShared() ? now.unknown("the store is out of reach: " + why, clock.instant()) : now);
+        boolean known = !faults.present().isEmpty();
+        faults.set(fault.map(why -> Fault.ofPart(
+                        Event.warn("peer_store_lost")
+                                .reason(
+                                        why
+                                                + "; this node checks every backend itself, existing drains stay in force, and new drains reach the peers when the store is back"),
+                        "the nodes' shared store (Redis or etcd) does not answer",
+                        "Start the store, or correct 'peers:' in watcher.yaml.")
+                .inARow(FALL)));
+        if (!known && !faults.present().isEmpty()) {
+            change.accept(now -> now.isShared()
+                    ? now.unknown("the store is out of reach: " + fault.orElse(""), clock.instant())
+                    : now);
         }
     }
 

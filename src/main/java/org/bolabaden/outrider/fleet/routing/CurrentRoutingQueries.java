@@ -1,7 +1,6 @@
 package org.bolabaden.outrider.fleet.routing;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -133,8 +132,8 @@ public final class CurrentRoutingQueries {
     }
 
     /** Returns why the hop keeps this node's clients from a site; empty if it does not. */
-    public Optional<Cause> hopFault(Instant now) {
-        return routing.get().hopFault(now);
+    public Optional<Cause> hopFault() {
+        return routing.get().hopFault();
     }
 
     /** Returns this node's hop to its own Traefik; empty without discovery. */

@@ -22,17 +22,18 @@ import org.bolabaden.outrider.fleet.discovery.hops.TraefikHopRemedies;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
 import org.bolabaden.outrider.fleet.discovery.routes.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.services.AccessControlMismatch;
+import org.bolabaden.outrider.fleet.discovery.services.RouteEvents;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices.NotReached;
 import org.bolabaden.outrider.fleet.docker.faults.AuthServerRemedy;
-import org.bolabaden.outrider.fleet.docker.services.HostNameLabelConflicts;
 import org.bolabaden.outrider.fleet.docker.services.PeerContainers;
 import org.bolabaden.outrider.fleet.gone.RouteClaimOutcome;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.fleet.routing.services.ServicesFromOutriderLabels;
 import org.bolabaden.outrider.support.events.Cause;
 import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.Fault;
 import org.bolabaden.outrider.support.events.SiteRequestPathFault;
 import org.bolabaden.outrider.support.names.HostName;
 
@@ -99,14 +100,18 @@ public final class DiscoveryRoutingResult {
 
     /** Returns the events for what has changed since an earlier decision, or since the state was saved. */
     Stream<Event> events(Optional<DiscoveryRoutingResult> before, PreviousRoutingState earlier) {
-        HostNameLabelConflicts contested =
-                before.map(last -> last.labelled.contests()).orElse(HostNameLabelConflicts.NONE);
+
         return Stream.of(
                         before.filter(last -> !last.discovered.equals(discovered)).stream()
                                 .flatMap(last -> discovered.eventsSince(last.discovered)),
-                        labelled.contests().since(contested),
                         previous.holders.reporter().flatMap(now -> now.eventsSince(earlier.holders.stored())))
                 .flatMap(Function.identity());
+    }
+
+    Stream<Fault> faults() {
+        return Stream.concat(
+                RouteEvents.contests(discovered.shared().routes()),
+                labelled.contests().faults());
     }
 
     /** Returns the events for the names that this decision has found lost, back, removed or forgotten. */
@@ -117,20 +122,18 @@ public final class DiscoveryRoutingResult {
     /** Returns the causes about gone names, owners, taken ports and moved nodes for the overview. */
     List<Cause> causes(Instant now) {
         return Stream.of(
-                        labelled.contests().causes(now).stream(),
+                        labelled.contests().causes().stream(),
                         discovered.causes(now),
-                        new LocalOnlyRouterNotes(discovered, localOnly()).notes(now),
+                        new LocalOnlyRouterNotes(discovered, localOnly()).notes(),
                         new UnclosedFailoverConnectionWarnings(
                                         discovered.running(), passthrough, previous.holders.holders())
-                                .causes(now),
+                                .causes(),
                         previous.holders.reporter().flatMap(holders -> holders.causes(now)),
-                        previous.gone.names().stream().flatMap(gone -> gone.causes(now)),
-                        labelled.taken().stream().map(port -> port.cause(now)),
+                        previous.gone.names().stream().flatMap(gone -> gone.causes()),
+                        labelled.taken().stream().map(port -> port.cause()),
                         NodeMoveDiagnostics.of(previous.moves, now),
-                        FleetSizeLimit.of(
-                                discovered.copies().size()
-                                        + passthrough.copies().size(),
-                                now)
+                        FleetSizeLimit.of(discovered.copies().size()
+                                        + passthrough.copies().size())
                                 .stream())
                 .flatMap(Function.identity())
                 .toList();

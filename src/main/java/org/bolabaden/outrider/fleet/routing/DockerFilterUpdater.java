@@ -2,7 +2,6 @@ package org.bolabaden.outrider.fleet.routing;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -241,13 +240,12 @@ final class DockerFilterUpdater implements AutoCloseable {
 
     private void fail(IOException failed) {
         if (++failures == REPORTED_AT) {
-            fault = Optional.of(Cause.ofConfiguration(
+            fault = Optional.of(Cause.of(
                     CauseKind.PART,
                     "docker filter",
                     "the Docker filter cannot be told which containers are refused",
                     failed.getMessage() + "; a second copy may get clients",
-                    "Make room in " + filter.directory() + ", or run bootstrap.sh, which repairs it.",
-                    Instant.now()));
+                    "Make room in " + filter.directory() + ", or run bootstrap.sh, which repairs it."));
         }
     }
 

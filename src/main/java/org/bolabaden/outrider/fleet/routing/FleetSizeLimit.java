@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.fleet.routing;
 
-import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
 import org.bolabaden.outrider.support.events.Cause;
@@ -16,20 +15,20 @@ final class FleetSizeLimit {
      * Returns the warning for that many shared containers, of which one with several hosts or paths counts once for
      * each.
      */
-    static Optional<Cause> of(long containers, Instant now) {
+    static Optional<Cause> of(long containers) {
         if (containers <= MAX_CONTAINERS) {
             return Optional.empty();
         }
-        return Optional.of(Cause.ofConfiguration(
-                CauseKind.FLEET_SIZE,
-                "",
-                String.format(
-                        Locale.ROOT,
-                        "the fleet shares %,d containers, expected at most %,d",
-                        containers,
-                        MAX_CONTAINERS),
-                "all are still served, but each change takes longer to reach the other nodes, and Outrider may run out of memory",
-                "Split the fleet, or leave hosts that need only their own node out of 'discovery.names' in services.yaml.",
-                now));
+        return Optional.of(
+                Cause.of(
+                        CauseKind.FLEET_SIZE,
+                        "",
+                        String.format(
+                                Locale.ROOT,
+                                "the fleet shares %,d containers, expected at most %,d",
+                                containers,
+                                MAX_CONTAINERS),
+                        "all are still served, but each change takes longer to reach the other nodes, and Outrider may run out of memory",
+                        "Split the fleet, or leave hosts that need only their own node out of 'discovery.names' in services.yaml."));
     }
 }

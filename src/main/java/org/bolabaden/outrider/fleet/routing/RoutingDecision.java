@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.fleet.routing;
 
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,15 +38,15 @@ public record RoutingDecision(
         FleetExposure exposure) {
 
     /** Returns the causes for what is not served here because it is private. */
-    public Stream<Cause> privateSites(Instant now) {
+    public Stream<Cause> privateSites() {
         Map<NodeName, NodeRoutes> routes =
                 state().map(state -> state.choices().routesByNode()).orElse(Map.of());
-        return new PrivateSiteCauses(exposure, running.registry(), routes).all(now);
+        return new PrivateSiteCauses(exposure, running.registry(), routes).all();
     }
 
     /** Returns why the hop keeps this node's clients from a site that it does not withhold. */
-    Optional<Cause> hopFault(Instant now) {
-        return state().flatMap(state -> state.hopFault((owner, host) -> !exposure.withholds(owner, host, false), now));
+    Optional<Cause> hopFault() {
+        return state().flatMap(state -> state.hopFault((owner, host) -> !exposure.withholds(owner, host, false)));
     }
 
     Optional<ConfigWithDiscoveredServices> state() {

@@ -45,6 +45,7 @@ import org.bolabaden.outrider.support.events.Cause;
 import org.bolabaden.outrider.support.events.DiagnosticsProvider;
 import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.events.EventSink;
+import org.bolabaden.outrider.support.events.Faults;
 import org.bolabaden.outrider.support.events.SiteRequestPathFault;
 import org.bolabaden.outrider.support.observe.ObservableValue;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
@@ -66,6 +67,7 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
     private final Inputs inputs;
     private final Listeners listeners;
     private final EventSink events;
+    private final Faults faults;
     private final InstantSource clock;
     private final RoutingStateStore store;
     private final FleetRoutingInputSources sources;
@@ -125,6 +127,7 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
         this.inputs = inputs;
         this.listeners = listeners;
         this.events = events;
+        this.faults = new Faults(events);
         this.clock = clock;
         this.worker = new PeriodicWorker(
                 "discovery",
@@ -250,6 +253,9 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
                         .forEach(events::emit);
             }
             publish(next);
+            faults.set(next.discovered().stream()
+                    .flatMap(DiscoveryRoutingResult::faults)
+                    .toList());
             next.discovered().stream()
                     .flatMap(now -> now.events(before.discovered(), before.previous()))
                     .forEach(events::emit);
@@ -354,10 +360,10 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
         RoutingDecision last = routing.get();
         return Stream.of(
                         last.discovered().stream().flatMap(details -> details.causes(now).stream()),
-                        last.privateSites(now),
+                        last.privateSites(),
                         filter.flatMap(DockerFilterUpdater::fault).stream(),
                         last.planned().passthrough().stream()
-                                .flatMap(name -> Stream.concat(name.outOfTurn(now).stream(), name.split(now).stream())))
+                                .flatMap(name -> Stream.concat(name.outOfTurn().stream(), name.split().stream())))
                 .flatMap(Function.identity())
                 .toList();
     }

@@ -1,7 +1,5 @@
 package org.bolabaden.outrider.fleet.routing;
 
-import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -24,13 +22,13 @@ import org.bolabaden.outrider.support.events.Condition;
  */
 record UnclosedFailoverConnectionWarnings(
         Configuration running, PassthroughRouting passthrough, HolderOutcome holders) {
-    Stream<Cause> causes(Instant now) {
+    Stream<Cause> causes() {
         return holders.byPlace().entrySet().stream()
                 .filter(held -> held.getValue().copyPolicy().standsIn()
                         && held.getValue().order().size() > 1)
                 .map(Map.Entry::getKey)
                 .sorted()
-                .flatMap(place -> why(place).map(why -> cause(place, why, now)).stream())
+                .flatMap(place -> why(place).map(why -> cause(place, why)).stream())
                 .collect(Collectors.toMap(Cause::key, cause -> cause, (first, _) -> first, TreeMap::new))
                 .values()
                 .stream();
@@ -65,21 +63,18 @@ record UnclosedFailoverConnectionWarnings(
                         .isPresent();
     }
 
-    private static Cause cause(ClaimedPlace place, String why, Instant now) {
+    private static Cause cause(ClaimedPlace place, String why) {
         boolean tcp = place.kind() == ClaimedPlace.Kind.PASSED;
-        return new Cause(
-                CauseKind.LASTING_SESSIONS,
-                place.host(),
-                Condition.WELL,
-                (tcp ? "connections to " : "WebSockets of ") + place.host() + " at this node can outlast a failover",
-                "",
-                why,
-                "Restart the previously active copy after a failover"
-                        + (tcp
-                                ? ", or give it a port with the label outrider.tcp."
-                                : place.isByOwnLabel() ? ", or give it a router with Traefik's labels." : "."),
-                now,
-                Cause.About.CONFIGURATION,
-                List.of());
+        return Cause.of(
+                        CauseKind.LASTING_SESSIONS,
+                        place.host(),
+                        (tcp ? "connections to " : "WebSockets of ") + place.host()
+                                + " at this node can outlast a failover",
+                        why,
+                        "Restart the previously active copy after a failover"
+                                + (tcp
+                                        ? ", or give it a port with the label outrider.tcp."
+                                        : place.isByOwnLabel() ? ", or give it a router with Traefik's labels." : "."))
+                .as(Condition.WELL);
     }
 }

@@ -159,7 +159,7 @@ final class TraefikApiRouterClient {
 
     private static String explain(List<Integer> statuses, IntFunction<String> refused) {
         if (statuses.contains(ApiRouterFile.API_OFF)) {
-            return ApiHealth.API_OFF + "; add 'api: {}' to its static configuration";
+            return "Traefik's API is switched off; add 'api: {}' to its static configuration";
         }
         return statuses.contains(ApiRouterFile.NOT_LOCAL)
                 ? "Traefik sees Outrider's requests coming from an address that is not this machine's,"

@@ -74,7 +74,10 @@ final class TraefikApiRouterInstaller {
             try {
                 writer.keep(List.of(output), next.routers());
             } catch (IOException refused) {
-                throw new IOException(ApiHealth.ROUTER_NOT_WRITTEN + " in " + file.getParent(), refused);
+                throw new IOException(
+                        ApiRouterFile.NAME + " cannot be written in " + file.getParent()
+                                + "; see that this directory exists, is mounted where Outrider runs, has free space, and is writable by Outrider's user",
+                        refused);
             }
             last = Optional.of(next);
         }

@@ -17,6 +17,8 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.traefik.TraefikServiceCounters.OfService;
 import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.events.EventSink;
+import org.bolabaden.outrider.support.events.Fault;
+import org.bolabaden.outrider.support.events.Faults;
 import org.bolabaden.outrider.support.observe.DynamicLabelMeters;
 import org.bolabaden.outrider.support.observe.KeyedMemoizer;
 import org.bolabaden.outrider.support.observe.MetricsWriter;
@@ -57,7 +59,7 @@ public final class TraefikMetricsExporter implements MetricsWriter.Source, Stage
 
     private final Supplier<Optional<URI>> url;
     private final Supplier<Set<ServiceName>> services;
-    private final EventSink events;
+
     private final PeriodicWorker worker;
 
     private final long startMillis = System.currentTimeMillis();
@@ -66,7 +68,7 @@ public final class TraefikMetricsExporter implements MetricsWriter.Source, Stage
     private final ProxyCounterAccumulator<TraefikMetricKey> growth = new ProxyCounterAccumulator<>();
     private boolean readSinceTaken;
 
-    private int failures;
+    private final Faults faults;
     private TraefikHttpClient.Response lastPage = TraefikHttpClient.Response.NONE;
     private @Nullable TraefikServiceCounters parsed;
     private final KeyedMemoizer<String, Optional<PrometheusTextParser.Sample>> lines = new KeyedMemoizer<>();
@@ -96,7 +98,7 @@ public final class TraefikMetricsExporter implements MetricsWriter.Source, Stage
     public TraefikMetricsExporter(Supplier<Optional<URI>> url, Supplier<Set<ServiceName>> services, EventSink events) {
         this.url = url;
         this.services = services;
-        this.events = events;
+        this.faults = new Faults(events);
         this.worker = new PeriodicWorker(
                 "traefik-metrics",
                 MAX_ITERATION,
@@ -134,7 +136,7 @@ public final class TraefikMetricsExporter implements MetricsWriter.Source, Stage
         waiting.countDown();
         if (last == null) {
             // Retry soon at first, since clients' failed requests are noticed only once the metrics have been read.
-            return failures < REPORTED_AT ? MIN_PAUSE : WITHOUT_CLIENTS;
+            return faults.present().isEmpty() ? MIN_PAUSE : WITHOUT_CLIENTS;
         }
         Duration min = responses().equals(before) ? WITHOUT_CLIENTS : MIN_PAUSE;
         return Duration.ofNanos(Math.clamp(quickest * SHARE, min.toNanos(), INTERVAL.toNanos()));
@@ -165,7 +167,7 @@ public final class TraefikMetricsExporter implements MetricsWriter.Source, Stage
         Optional<URI> from = url.get();
         if (from.isEmpty()) {
             keep(null);
-            failures = 0;
+            faults.clear();
             return;
         }
         try {
@@ -177,10 +179,7 @@ public final class TraefikMetricsExporter implements MetricsWriter.Source, Stage
             }
             keep(new Reading(parsed, Deadline.after(OLDEST)));
             noteReading();
-            if (failures >= REPORTED_AT) {
-                events.emit(Event.info("traefik_metrics_recovered").reason(from.get() + " answers"));
-            }
-            failures = 0;
+            faults.clear();
         } catch (IOException gone) {
             failed(from.get() + ": " + gone);
         }
@@ -210,9 +209,11 @@ public final class TraefikMetricsExporter implements MetricsWriter.Source, Stage
 
     private void failed(String why) {
         keep(null);
-        if (++failures == REPORTED_AT) {
-            events.emit(Event.warn("traefik_metrics_failed").reason("Traefik's metrics cannot be read: " + why));
-        }
+        faults.set(Fault.ofPart(
+                        Event.warn("traefik_metrics_failed").reason("Traefik's metrics cannot be read: " + why),
+                        "Traefik's request metrics cannot be read",
+                        "Switch on Traefik's metrics for Prometheus, or correct traefik.metrics in watcher.yaml.")
+                .inARow(REPORTED_AT));
     }
 
     /** Shows {@code outrider_traefik_up}; the series of the services are {@linkplain #write written} at each scrape. */

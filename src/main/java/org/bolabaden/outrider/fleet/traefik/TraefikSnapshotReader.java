@@ -72,7 +72,7 @@ final class TraefikSnapshotReader {
                     api -> read(api, settings, provided),
                     status ->
                             ApiRouterRemedies.explain(status, before.running().orElse(TraefikConfig.EMPTY), provided)));
-            api().ifPresent(health::succeeded);
+            api().ifPresent(_ -> health.clear());
             if (edge.isPresent()) {
                 confineOwnRouter(settings);
             }

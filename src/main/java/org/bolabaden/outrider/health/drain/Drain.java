@@ -25,7 +25,8 @@ public record Drain(
         Optional<Instant> until,
         boolean forced,
         NodeName by,
-        Optional<MaintenancePageSettings> closure) {
+        Optional<MaintenancePageSettings> closure,
+        DrainPurpose purpose) {
 
     /** Creates a drain that closes no site. */
     public Drain(
@@ -35,12 +36,12 @@ public record Drain(
             Optional<Instant> until,
             boolean forced,
             NodeName by) {
-        this(target, reason, since, until, forced, by, Optional.empty());
+        this(target, reason, since, until, forced, by, Optional.empty(), DrainPurpose.NONE);
     }
 
     /** Returns this drain for a site that is closed, and so stays drained whatever its backends do. */
     Drain closing(MaintenancePageSettings site) {
-        return new Drain(target, reason, since, until, true, by, Optional.of(site));
+        return new Drain(target, reason, since, until, true, by, Optional.of(site), purpose);
     }
 
     public DrainId id() {
@@ -50,7 +51,7 @@ public record Drain(
     /** Returns this drain with its end shifted. An end that would overflow, which only a broken peer sends, is kept. */
     Drain later(Duration by) {
         try {
-            return new Drain(target, reason, since, until.map(end -> end.plus(by)), forced, this.by, closure);
+            return new Drain(target, reason, since, until.map(end -> end.plus(by)), forced, this.by, closure, purpose);
         } catch (DateTimeException | ArithmeticException beyondTime) {
             return this;
         }

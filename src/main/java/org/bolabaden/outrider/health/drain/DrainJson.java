@@ -22,7 +22,8 @@ public record DrainJson(
         Optional<Instant> until,
         boolean forced,
         Optional<String> by,
-        Optional<MaintenancePageSettings> closes)
+        Optional<MaintenancePageSettings> closes,
+        Optional<DrainPurpose> purpose)
         implements JsonRecord {
     /** Returns a node's own drains. */
     public static List<DrainJson> made(LocalDrains own) {
@@ -47,7 +48,8 @@ public record DrainJson(
                 drain.until(),
                 drain.forced(),
                 by,
-                drain.closure());
+                drain.closure(),
+                Optional.of(drain.purpose()));
     }
 
     /** Returns the other nodes' drains that were undrained on a node, in a fixed order. */
@@ -72,7 +74,8 @@ public record DrainJson(
                 until,
                 forced,
                 by.map(NodeName::new).orElse(author),
-                closes);
+                closes,
+                purpose.or(() -> reason.map(DrainPurpose::inWords)).orElse(DrainPurpose.NONE));
     }
 
     /** A drain's id as JSON. */

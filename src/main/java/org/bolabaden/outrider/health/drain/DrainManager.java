@@ -16,7 +16,6 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.events.EventSink;
-import org.bolabaden.outrider.support.files.FailedWriteRetrier;
 import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
 
 /**
@@ -26,7 +25,7 @@ import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
  * <p>A node that starts without a readable file may have lost drains. Until each peer has answered, it takes back those
  * of which a peer has a copy. It revokes a drain of its own that it ends meanwhile, so that no copy brings that back.
  */
-public final class DrainManager implements FailedWriteRetrier {
+public final class DrainManager {
     private final DrainFile file;
     private final NodeName self;
     private final Supplier<? extends PeerDrainSupplier> peerDrains;
@@ -284,27 +283,13 @@ public final class DrainManager implements FailedWriteRetrier {
 
     private void keep(LocalDrains next) {
         DrainsWithClockOffset now = new DrainsWithClockOffset(next, clockOffset.get());
-        stateWriter.write(() -> file.write(next));
+        stateWriter.keep(() -> file.write(next));
         stored = now;
     }
 
     /** Returns why the drains are not on the disk as they are now; empty if they are. */
     public Optional<String> unsaved() {
         return stateWriter.fault();
-    }
-
-    @Override
-    public boolean hasFailedWrite() {
-        return stateWriter.isBehind();
-    }
-
-    @Override
-    public void retryFailedWrite() {
-        synchronized (changing) {
-            if (stateWriter.isBehind()) {
-                keep(own());
-            }
-        }
     }
 
     private void emit(String name, DrainTarget target, String reason) {

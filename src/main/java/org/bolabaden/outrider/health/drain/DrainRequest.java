@@ -24,11 +24,9 @@ public record DrainRequest(
         boolean forced,
         boolean movesPrimaries,
         Optional<String> message,
-        boolean acceptsDowntime) {
+        boolean acceptsDowntime,
+        DrainPurpose purpose) {
     public static final int MAX_TEXT = 200;
-
-    /** The reason of the drains that {@code outrider redeploy} makes. */
-    public static final String REDEPLOY = "redeploy";
 
     private static final Duration MIN_DURATION = Duration.ofSeconds(1);
     private static final Duration MAX_DURATION = Duration.ofDays(365);
@@ -39,7 +37,7 @@ public record DrainRequest(
      * @throws IllegalArgumentException if a value is out of range; the message is for the operator
      */
     public DrainRequest {
-        reason = reason.map(String::strip).filter(text -> !text.isEmpty());
+        reason = reason.map(String::strip).filter(text -> !text.isEmpty()).or(purpose::reason);
         reason.ifPresent(text -> requireLine("the reason", text));
         message = message.map(String::strip).filter(text -> !text.isEmpty());
         message.ifPresent(text -> requireLine("the message", text));
@@ -52,7 +50,7 @@ public record DrainRequest(
 
     /** Creates a request without a message. */
     public DrainRequest(Optional<String> reason, Optional<Duration> time, boolean forced, boolean movesPrimaries) {
-        this(reason, time, forced, movesPrimaries, Optional.empty(), false);
+        this(reason, time, forced, movesPrimaries, Optional.empty(), false, DrainPurpose.NONE);
     }
 
     private static void requireLine(String what, String text) {
@@ -68,6 +66,14 @@ public record DrainRequest(
     /** Creates the requested drain. If it replaces a running drain, it keeps that one's start time. */
     public Drain begin(DrainTarget target, NodeName by, Instant now, Optional<Drain> before) {
         Instant start = now.truncatedTo(ChronoUnit.MILLIS);
-        return new Drain(target, reason, before.map(Drain::since).orElse(start), time.map(start::plus), forced, by);
+        return new Drain(
+                target,
+                reason,
+                before.map(Drain::since).orElse(start),
+                time.map(start::plus),
+                forced,
+                by,
+                Optional.empty(),
+                purpose);
     }
 }

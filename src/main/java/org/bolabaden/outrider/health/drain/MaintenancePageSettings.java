@@ -57,12 +57,6 @@ public record MaintenancePageSettings(
         return host.equals(other) || host.equals("www." + other) || other.equals("www." + host);
     }
 
-    /** Returns the reason that marks the drains of the TCP ports which close and open with a site. */
-    public static String reasonOfPorts(String site) {
-        String reason = "closed with " + site;
-        return reason.substring(0, Math.min(reason.length(), DrainRequest.MAX_TEXT));
-    }
-
     /** Returns the name of Traefik's first router that closes the service. */
     public static String router(ServiceName service) {
         return ":maintenance:" + service;

@@ -34,6 +34,7 @@ import org.bolabaden.outrider.support.events.Cause;
 import org.bolabaden.outrider.support.events.DiagnosticsProvider;
 import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.events.EventSink;
+import org.bolabaden.outrider.support.events.Faults;
 import org.bolabaden.outrider.support.observe.DynamicLabelMeters;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
@@ -53,6 +54,7 @@ public final class OutlierDetectionStage implements Stage, DiagnosticsProvider {
     private final Inputs inputs;
     private final Runnable replan;
     private final EventSink events;
+    private final Faults ejections;
     private final PeriodicWorker worker;
     private final ProxyRequestCounterDeltas<BackendId> haproxy = new ProxyRequestCounterDeltas<>();
     private final TraefikRequestsToBackendsMapper traefik = new TraefikRequestsToBackendsMapper();
@@ -117,6 +119,7 @@ public final class OutlierDetectionStage implements Stage, DiagnosticsProvider {
         pools.assumeRefusals(refusingFile.read());
         this.replan = replan;
         this.events = events;
+        this.ejections = new Faults(events);
         this.worker = new PeriodicWorker(
                 "outliers",
                 Duration.ofMinutes(1),
@@ -232,7 +235,8 @@ public final class OutlierDetectionStage implements Stage, DiagnosticsProvider {
             }
         });
         detectors.values().removeIf(detector -> detector.isIdle(now));
-        publish(OutlierReport.of(detectors, now), rotation);
+        report = OutlierReport.of(detectors, now);
+        ejections.set(report.faults(rotation));
         if (detectors.values().stream().anyMatch(detector -> detector.isInAHurry(now))) {
             inputs.readTraefikSoon().run();
             return PACE.dividedBy(2);
@@ -309,18 +313,6 @@ public final class OutlierDetectionStage implements Stage, DiagnosticsProvider {
         }
     }
 
-    private void publish(OutlierReport next, BackendsInRotation rotation) {
-        OutlierReport before = report;
-        report = next;
-
-        next.eventsSince(before)
-                .forEach(event -> events.emit(event.service()
-                        .map(service -> rotation.services().get(new ServiceName(service)))
-                        .flatMap(BackendsInRotation.Pool::allMuted)
-                        .map(event::muted)
-                        .orElse(event)));
-    }
-
     /**
      * Returns which backends the next plan must take out, or give less weight, because of what clients get there.
      */
@@ -331,9 +323,9 @@ public final class OutlierDetectionStage implements Stage, DiagnosticsProvider {
     @Override
     public List<Cause> causes(Instant now) {
         return Stream.concat(
-                        report.causes(now, monotonicNow(), id -> followed(id).map(FollowedServer::fullName)).stream(),
+                        report.causes(monotonicNow(), id -> followed(id).map(FollowedServer::fullName)).stream(),
                         overloaded.entrySet().stream()
-                                .map(pool -> PoolWeightTrackers.overload(pool.getKey(), pool.getValue(), now)))
+                                .map(pool -> PoolWeightTrackers.overload(pool.getKey(), pool.getValue())))
                 .toList();
     }
 

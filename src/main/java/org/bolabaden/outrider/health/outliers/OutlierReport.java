@@ -2,7 +2,6 @@ package org.bolabaden.outrider.health.outliers;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -17,9 +16,8 @@ import org.bolabaden.outrider.health.outliers.OutlierState.Ejection;
 import org.bolabaden.outrider.health.outliers.OutlierState.Trial;
 import org.bolabaden.outrider.support.events.Cause;
 import org.bolabaden.outrider.support.events.CauseKind;
-import org.bolabaden.outrider.support.events.Condition;
 import org.bolabaden.outrider.support.events.Event;
-import org.bolabaden.outrider.support.events.FaultTracker.Changes;
+import org.bolabaden.outrider.support.events.Fault;
 
 /** The results of outlier detection at one moment, and their form for plans, events and {@code status}. Pure. */
 record OutlierReport(
@@ -65,29 +63,16 @@ record OutlierReport(
         return ejected;
     }
 
-    /**
-     * Returns the events for what changed since the earlier report: backends ejected or readmitted.
-     */
-    List<Event> eventsSince(OutlierReport before) {
-        List<Event> events = new ArrayList<>();
-        Map<BackendId, String> ejected = ejected();
-        Changes<BackendId> ejections = Changes.between(before.ejected().keySet(), ejected.keySet());
-
-        ejections
-                .begun()
-                .forEach(backend -> events.add(about(backend, Event.warn("backend_ejected"))
-                        .reason("its check passes, but " + ejected.get(backend))));
-        ejections
-                .ended()
-                .forEach(backend -> events.add(about(backend, Event.info("backend_readmitted"))
-                        .reason(
-                                "its ejection has ended: it no longer fails more than the other copies, they refuse its load,"
-                                        + " or its backend no longer allows an ejection")));
-        return events;
-    }
-
-    private static Event about(BackendId backend, Event event) {
-        return event.service(backend.service()).backend(backend.endpoint());
+    List<Fault> faults(BackendsInRotation rotation) {
+        return ejected().entrySet().stream()
+                .map(one -> Fault.of(Event.warn("backend_ejected")
+                        .service(one.getKey().service())
+                        .backend(one.getKey().endpoint())
+                        .reason("its check passes, but " + one.getValue())
+                        .mutedBy(Optional.ofNullable(
+                                        rotation.services().get(one.getKey().service()))
+                                .flatMap(BackendsInRotation.Pool::allMuted))))
+                .toList();
     }
 
     /**
@@ -96,40 +81,37 @@ record OutlierReport(
      * @param monotonicNow the present time by the monotonic clock of outlier detection
      * @param servers gives the name that a backend has in a followed HAProxy
      */
-    List<Cause> causes(Instant now, Instant monotonicNow, Function<BackendId, Optional<String>> servers) {
+    List<Cause> causes(Instant monotonicNow, Function<BackendId, Optional<String>> servers) {
         Map<BackendId, Cause> causes = new TreeMap<>();
         blamed.forEach((backend, evidence) ->
-                causes.put(backend, cause(backend, servers.apply(backend), "it keeps its traffic", evidence, now)));
+                causes.put(backend, cause(backend, servers.apply(backend), "it keeps its traffic", evidence)));
         suspicions.forEach((backend, suspicion) -> {
             if (!(suspicion instanceof Trial trial)
                     || monotonicNow.isAfter(trial.suspected().plus(WORTH_TELLING))) {
                 String effect = suspicion instanceof Ejection
                         ? "the other copies serve its traffic"
                         : "it gets a small share of the traffic to test its recovery";
-                causes.put(backend, cause(backend, servers.apply(backend), effect, suspicion.evidence(), now));
+                causes.put(backend, cause(backend, servers.apply(backend), effect, suspicion.evidence()));
             }
         });
         return List.copyOf(causes.values());
     }
 
-    private static Cause cause(
-            BackendId backend, Optional<String> server, String effect, String evidence, Instant now) {
+    private static Cause cause(BackendId backend, Optional<String> server, String effect, String evidence) {
         String service = backend.service().value();
-        return new Cause(
-                CauseKind.OUTLIER,
-                backend.toString(),
-                Condition.TROUBLE,
-                server.map(name -> "server " + name).orElse("a backend of " + service) + " fails clients' requests",
-                effect,
-                backend.endpoint() + ": its check passes, but " + evidence,
-                "Look at that backend's log, at what it depends on, such as a database or an auth server,"
-                        + " and at the network to it. The fault ends once its requests succeed.",
-                now,
-                new Cause.About(
+        return Cause.of(
+                        CauseKind.OUTLIER,
+                        backend.toString(),
+                        server.map(name -> "server " + name).orElse("a backend of " + service)
+                                + " fails clients' requests",
+                        backend.endpoint() + ": its check passes, but " + evidence,
+                        "Look at that backend's log, at what it depends on, such as a database or an auth server,"
+                                + " and at the network to it. The fault ends once its requests succeed.")
+                .effect(effect)
+                .about(new Cause.About(
                         Optional.empty(),
                         Optional.of(service),
                         Optional.of(backend.endpoint().toString()),
-                        server),
-                List.of());
+                        server));
     }
 }

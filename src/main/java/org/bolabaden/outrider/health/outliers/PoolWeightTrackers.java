@@ -201,13 +201,12 @@ public final class PoolWeightTrackers {
         return overloaded;
     }
 
-    static Cause overload(ServiceName service, String evidence, Instant now) {
+    static Cause overload(ServiceName service, String evidence) {
         return Cause.ofService(
                 CauseKind.OVERLOADED,
                 service.value(),
                 service + " is overloaded",
                 "all its backends are slow, and stay in service: " + evidence,
-                "Add a backend or more workers, or look at what they all wait for, such as a database.",
-                now);
+                "Add a backend or more workers, or look at what they all wait for, such as a database.");
     }
 }

@@ -49,13 +49,13 @@ final class RefusingPoolsFile implements AutoCloseable {
 
     /** Has the services written, unless the file has them already. Never blocks. */
     void save(Set<ServiceName> services) {
-        if (services.equals(saved) && !writer.isBehind()) {
+        if (services.equals(saved)) {
             return;
         }
         saved = Set.copyOf(services);
         Stored stored =
                 new Stored(services.stream().map(ServiceName::value).sorted().toList());
-        disk.submit(() -> writer.write(() -> FILE.write(path, stored)));
+        disk.submit(() -> writer.keep(() -> FILE.write(path, stored)));
     }
 
     @Override

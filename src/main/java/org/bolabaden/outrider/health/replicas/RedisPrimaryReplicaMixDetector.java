@@ -132,26 +132,27 @@ public final class RedisPrimaryReplicaMixDetector implements Stage, DiagnosticsP
                         server -> server.service.name(), server -> server.service, (first, _) -> first))
                 .values()
                 .stream()
-                .flatMap(service -> cause(service, all, now).stream())
+                .flatMap(service -> cause(service, all).stream())
                 .toList();
     }
 
     /** A pool of replicas alone is meant for reading, and has no fault. */
-    private static Optional<Cause> cause(Service service, Map<BackendId, Server> all, Instant now) {
+    private static Optional<Cause> cause(Service service, Map<BackendId, Server> all) {
         return first(Role.PRIMARY, service, all)
-                .flatMap(primary -> first(Role.REPLICA, service, all)
-                        .map(replica -> Cause.ofService(
-                                CauseKind.REPLICA,
-                                service.name().value(),
-                                service.name() + " sends writes to a Redis replica",
-                                primary.id().endpoint() + " is a primary and "
-                                        + replica.id().endpoint()
-                                        + " is a replica, which refuses writes, but both get sessions",
-                                "Add the line '" + LikelyRedisPoolDetector.primaryLine(primary, service)
-                                        + "' to tcp."
-                                        + service.name()
-                                        + " in services.yaml. For failover, set sentinel instead (docs/reference/services.md#redis).",
-                                now)));
+                .flatMap(
+                        primary -> first(Role.REPLICA, service, all)
+                                .map(
+                                        replica -> Cause.ofService(
+                                                CauseKind.REPLICA,
+                                                service.name().value(),
+                                                service.name() + " sends writes to a Redis replica",
+                                                primary.id().endpoint() + " is a primary and "
+                                                        + replica.id().endpoint()
+                                                        + " is a replica, which refuses writes, but both get sessions",
+                                                "Add the line '" + LikelyRedisPoolDetector.primaryLine(primary, service)
+                                                        + "' to tcp."
+                                                        + service.name()
+                                                        + " in services.yaml. For failover, set sentinel instead (docs/reference/services.md#redis).")));
     }
 
     private static Optional<Backend> first(Role role, Service service, Map<BackendId, Server> all) {

@@ -92,6 +92,6 @@ record FirstListedDiagnostics(FirstListedState state, Instant now) {
 
     private Cause cause(CauseKind kind, String title, String why, String remedy) {
         String service = state.tracked().service().value();
-        return Cause.ofService(kind, service, service + " " + title, why, remedy, now);
+        return Cause.ofService(kind, service, service + " " + title, why, remedy);
     }
 }

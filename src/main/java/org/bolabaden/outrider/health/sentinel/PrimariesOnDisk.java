@@ -57,7 +57,7 @@ final class PrimariesOnDisk implements AutoCloseable {
     /** Returns why the last decision is not on the disk; empty if it is. Waits a moment for its write. */
     Optional<String> unsaved() {
         Deadline deadline = Deadline.after(MAX_WRITE);
-        while (!wanted.decidesLike(written) && !writer.isBehind() && !deadline.hasPassed()) {
+        while (!wanted.decidesLike(written) && writer.fault().isEmpty() && !deadline.hasPassed()) {
             LockSupport.parkNanos(POLL.toNanos());
         }
         return wanted.decidesLike(written)

@@ -43,6 +43,7 @@ import org.bolabaden.outrider.support.events.Cause;
 import org.bolabaden.outrider.support.events.DiagnosticsProvider;
 import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.events.EventSink;
+import org.bolabaden.outrider.support.events.Faults;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.bolabaden.outrider.support.observe.TimerCoalescer;
@@ -71,8 +72,7 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
     private final Handovers handovers;
     private final Map<ServiceName, Deadline> quietFrom = new ConcurrentHashMap<>();
     private final Object moving = new Object();
-    // Only the stage's thread uses the warnings.
-    private final PrimaryWarnings warnings = new PrimaryWarnings();
+    private final Faults warnings;
     private final RedisDataLossDetector dataLoss = new RedisDataLossDetector();
     private final FailoverRiskDiagnostics failovers = new FailoverRiskDiagnostics();
     private volatile List<SinglePrimaryService> trackedServices = List.of();
@@ -111,6 +111,7 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
         this.connector = connector;
 
         this.events = events;
+        this.warnings = new Faults(events);
         this.clock = clock;
         this.disk = new PrimariesOnDisk(stateDirectory, events, clock);
         this.tracker = new PrimaryTracker(disk.saved());
@@ -128,15 +129,12 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
 
     private void lostWrites(BackendId next, String howMany) {
         Instant now = clock.instant();
-        events.emit(
-                dataLoss.add(
-                        new RedisDataLoss(
-                                next.service(),
-                                next.endpoint(),
-                                now,
-                                "failover",
-                                howMany,
-                                "Have the applications repeat their last writes. 'outrider drain --move-primary' waits for replicas that lag.")));
+        events.emit(dataLoss.add(
+                next,
+                "failover",
+                howMany,
+                "Have the applications repeat their last writes. 'outrider drain --move-primary' waits for replicas that lag.",
+                now));
         noted(next.service(), Failover.Kind.WRITES_LOST, now, next.endpoint().toString(), howMany);
     }
 
@@ -316,15 +314,11 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
         return tracker.snapshot().statuses(connector);
     }
 
-    /** The primaries that lost data within the last hour. */
-    public List<RedisDataLoss> dataLosses() {
-        return dataLoss.losses();
-    }
-
     /** Returns what would keep the next failover of a service from working, and where the default choice is in doubt. */
     @Override
     public List<Cause> causes(Instant now) {
         List<Cause> causes = new ArrayList<>(failovers.causes());
+        causes.addAll(dataLoss.losses());
         for (PrimaryState state : inForce.states().values()) {
             if (state instanceof FirstListedState listed) {
                 FirstListedDiagnostics.of(listed, connector.servers(), now).ifPresent(causes::add);
@@ -356,7 +350,7 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
                 .forEach(service -> accept(
                         new SentinelObservationMessage(service, new SentinelObservation.Ticked(clock.instant()))));
         publish();
-        warnings.check(inForce, connector.infos(), now).forEach(events::emit);
+        warnings.set(PrimaryWarnings.of(inForce, connector.infos(), now), now);
         dataLoss.check(inForce, connector.infos(), now).forEach(events::emit);
         failovers.check(inForce.readiness(connector), now);
         if (isAtRest()) {
@@ -375,7 +369,7 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
     /** Returns true if responses keep all timeouts running, and no warning waits for its time. */
     private boolean isAtRest() {
         return urgent().isEmpty()
-                && warnings.isEmpty()
+                && !warnings.isWaiting()
                 && failovers.isEmpty()
                 && primaries().values().stream().allMatch(Primary.Offered.class::isInstance)
                 && Stream.concat(connector.servers().stream(), connector.sentinels().stream())

@@ -8,15 +8,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.replies.PrimaryInfo;
 import org.bolabaden.outrider.health.sentinel.replies.RedisInfoReply;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.CauseKind;
 import org.bolabaden.outrider.support.events.Event;
-import org.bolabaden.outrider.support.events.FaultTracker;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
- * Warns of a primary without persistence, and reports each restart of a primary. A primary that is back before the
+ * Reports each restart of a primary. A primary that is back before the
  * Sentinels call it down stays the primary, and its replicas replace their data with whatever it has loaded. One thread
  * may check; any thread may read the losses.
  */
@@ -25,17 +27,17 @@ final class RedisDataLossDetector {
     private static final Duration SHOWN = Duration.ofHours(1);
 
     private final Map<ServiceName, Seen> seen = new HashMap<>();
-    private final FaultTracker<ServiceName> warned = new FaultTracker<>();
-    private final Map<ServiceName, RedisDataLoss> losses = new ConcurrentHashMap<>();
+
+    private final Map<ServiceName, Cause> losses = new ConcurrentHashMap<>();
 
     private record Seen(Endpoint primary, RedisInfoReply info) {}
 
-    /** Compares each primary with its last report, and returns the new restart and persistence events. */
+    /** Compares each primary with its last report, and returns the events of new restarts. */
     List<Event> check(PrimaryTracker.Snapshot snapshot, Map<Endpoint, PrimaryInfo> infos, Instant now) {
         seen.keySet().retainAll(snapshot.services());
-        warned.retain(snapshot.services());
+
         losses.keySet().retainAll(snapshot.services());
-        losses.values().removeIf(loss -> loss.at().plus(SHOWN).isBefore(now));
+        losses.values().removeIf(loss -> loss.since().plus(SHOWN).isBefore(now));
         List<Event> events = new ArrayList<>();
         snapshot.states()
                 .forEach((service, state) -> state.offeredAt().ifPresent(primary -> {
@@ -43,9 +45,6 @@ final class RedisDataLossDetector {
                     known.info()
                             .flatMap(info -> restart(service, new Seen(primary, info), now))
                             .ifPresent(events::add);
-                    if (known.lacksPersistence() && warned.begins(service)) {
-                        events.add(notPersistent(service, primary));
-                    }
                 }));
         return events;
     }
@@ -65,7 +64,7 @@ final class RedisDataLossDetector {
             String reason = "the primary " + after.primary() + " restarted and lost data: it had " + had
                     + " keys and has " + has + ", and the loss spreads to its replicas";
             String remedy = "Check that server's volume and its 'appendonly' setting, and restore a backup.";
-            return Optional.of(add(new RedisDataLoss(service, after.primary(), now, "restart", reason, remedy)));
+            return Optional.of(add(new BackendId(service, after.primary()), "restart", reason, remedy, now));
         }
         return Optional.of(Event.warn("primary_restarted")
                 .service(service)
@@ -74,25 +73,26 @@ final class RedisDataLossDetector {
                         + "; writes that were not on its disk are lost"));
     }
 
-    /** Records the loss, and returns its event. Any thread may call it. */
-    Event add(RedisDataLoss loss) {
-        losses.put(loss.service(), loss);
+    /** Records a loss of data, and returns its event. Any thread may call it. */
+    Event add(BackendId primary, String occasion, String reason, String remedy, Instant now) {
+        ServiceName service = primary.service();
+        losses.put(
+                service,
+                Cause.ofService(
+                                CauseKind.DATA_LOSS,
+                                service.value(),
+                                service + " lost data in a " + occasion,
+                                reason,
+                                remedy)
+                        .began(now));
         return Event.error("primary_lost_data")
-                .service(loss.service())
-                .backend(loss.primary())
-                .reason(loss.reason() + ". " + loss.remedy());
-    }
-
-    private static Event notPersistent(ServiceName service, Endpoint primary) {
-        return Event.warn("primary_not_persistent")
                 .service(service)
-                .backend(primary)
-                .reason("the primary keeps its data in memory only, so a restart empties it and its replicas: set"
-                        + " 'appendonly yes' on every Redis of " + service);
+                .backend(primary.endpoint())
+                .reason(reason + ". " + remedy);
     }
 
     /** Returns the latest data loss of each service within the last hour. */
-    List<RedisDataLoss> losses() {
+    List<Cause> losses() {
         return List.copyOf(losses.values());
     }
 }

@@ -7,14 +7,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
 import org.bolabaden.outrider.support.events.Event;
-import org.bolabaden.outrider.support.events.FaultTracker;
 
 /**
  * Decides which changes of a verdict are events. A backend that is held down for flapping is reported once when its
  * checks pass but it is not trusted, and once when the hold ends. Its changes in between are not reported.
  */
 public final class HealthEvents {
-    private final FaultTracker<BackendId> reportedHeld = new FaultTracker<>();
+    private final Set<BackendId> reportedHeld = ConcurrentHashMap.newKeySet();
     private final Map<BackendId, Status> statuses = new ConcurrentHashMap<>();
 
     /** Returns the event for a change of verdict, or empty if an operator need not read of it. */
@@ -23,7 +22,7 @@ public final class HealthEvents {
         statuses.put(id, change.after().status());
         boolean wasHeldDown = heldDown(change.before());
         boolean isHeldDown = heldDown(change.after());
-        if (!isHeldDown && wasHeldDown && reportedHeld.ends(id)) {
+        if (!isHeldDown && wasHeldDown && reportedHeld.remove(id)) {
             return Optional.of(event(Event.info("backend_released"), change, Status.HELD));
         }
         Status from = change.before().status();
@@ -36,9 +35,7 @@ public final class HealthEvents {
         return switch (to) {
             case UP -> Optional.of(event(Event.info("backend_up"), change, from));
             case HELD ->
-                reportedHeld.begins(id)
-                        ? Optional.of(event(Event.warn("backend_held"), change, from))
-                        : Optional.empty();
+                reportedHeld.add(id) ? Optional.of(event(Event.warn("backend_held"), change, from)) : Optional.empty();
             case DOWN ->
                 from == Status.HELD ? Optional.empty() : Optional.of(event(Event.warn("backend_down"), change, from));
             // A container is usually stopped on purpose, so its absence is only logged as information.
@@ -62,7 +59,7 @@ public final class HealthEvents {
 
     /** Forgets backends that are no longer listed. */
     public void retain(Set<BackendId> listed) {
-        reportedHeld.retain(listed);
+        reportedHeld.retainAll(listed);
         statuses.keySet().retainAll(listed);
     }
 

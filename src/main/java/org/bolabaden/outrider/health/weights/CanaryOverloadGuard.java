@@ -2,6 +2,7 @@ package org.bolabaden.outrider.health.weights;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.values.BackendId;
@@ -40,7 +41,11 @@ final class CanaryOverloadGuard {
     }
 
     private static ReducedWeight raised(ReducedWeight share, double part) {
-        return new ReducedWeight(new Percent(100 - (int) Math.ceil(part * lost(share))), share.why());
+        return new ReducedWeight(
+                new Percent(100 - (int) Math.ceil(part * lost(share))),
+                share.evidence(),
+                Optional.empty(),
+                share.ground());
     }
 
     private static int lost(@Nullable ReducedWeight share) {

@@ -129,11 +129,13 @@ final class ServerWeightState {
         reportedFor += step.elapsed();
         boolean rests = rests(cost, step);
         if (hasMoved() || rests != isResting() || (lowered.isPresent() && reportedFor >= REASON_MAX_AGE)) {
+            ReducedWeight.Ground ground = ground(cost, suspicion);
             lowered = Optional.of(new ReducedWeight(
                     new Percent(Math.clamp(Math.round(100 * share()), 1, 99)),
-                    why(cost, suspicion),
+                    evidence(ground, cost.peers(), suspicion),
                     Optional.of(Duration.ofMillis(Math.round(1e3 / Math.max(step.fullRate(), 1e-3))))
-                            .filter(_ -> rests)));
+                            .filter(_ -> rests),
+                    ground));
             reportedFor = 0;
         }
         return false;
@@ -206,17 +208,24 @@ final class ServerWeightState {
                 / Math.max(6, step.fullRate() * (2 * step.delay() + peers.unloaded() / 2));
     }
 
-    private String why(RequestCost cost, Optional<String> suspicion) {
+    private ReducedWeight.Ground ground(RequestCost cost, Optional<String> suspicion) {
         if (cost.isMostlyFailures()) {
-            return suspicion
-                    .map(evidence -> ReducedWeight.ON_TRIAL + evidence)
-                    .orElseGet(() -> failuresBeside(cost.peers()));
+            return suspicion.isPresent() ? ReducedWeight.Ground.ON_TRIAL : ReducedWeight.Ground.FAILING;
         }
-        return slow && cost.deserved() < 1
-                ? ReducedWeight.SLOW + millis(times.mean()) + ", the others "
-                        + millis(cost.peers().time())
-                        + (warmUp.isOn() ? "; it gets clients to warm up after its start" : "")
-                : ReducedWeight.RETURNING;
+        return slow && cost.deserved() < 1 ? ReducedWeight.Ground.SLOW : ReducedWeight.Ground.RETURNING;
+    }
+
+    private String evidence(ReducedWeight.Ground ground, PoolRequestTotals peers, Optional<String> suspicion) {
+        return switch (ground) {
+            case ON_TRIAL -> suspicion.orElseThrow();
+            case FAILING ->
+                Math.max(1, Math.round(100 * errors.rate())) + "% of its requests fail, while the others fail "
+                        + Math.round(100 * peers.failing()) + "%";
+            case SLOW ->
+                "slow: " + millis(times.mean()) + ", the others " + millis(peers.time())
+                        + (warmUp.isOn() ? "; it gets clients to warm up after its start" : "");
+            case RETURNING, OTHER -> "its weight is being restored gradually";
+        };
     }
 
     private double minShare(boolean byFailures, Step step) {
@@ -239,11 +248,6 @@ final class ServerWeightState {
         double share = share();
         double reported = lowered.map(last -> last.percent().points() / 100.0).orElse(1.0);
         return Math.max(share / reported, reported / share) >= MIN_CHANGE && Math.abs(share - reported) >= 0.015;
-    }
-
-    private String failuresBeside(PoolRequestTotals peers) {
-        return Math.max(1, Math.round(100 * errors.rate())) + ReducedWeight.FAILURES + Math.round(100 * peers.failing())
-                + "%";
     }
 
     static String millis(double seconds) {

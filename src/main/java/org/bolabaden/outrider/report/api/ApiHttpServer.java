@@ -12,7 +12,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
@@ -23,6 +25,8 @@ import org.bolabaden.outrider.report.api.connections.ConnectionCountLimit;
 import org.bolabaden.outrider.report.api.connections.ConnectionTimeouts;
 import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.events.EventLog;
+import org.bolabaden.outrider.support.events.Fault;
+import org.bolabaden.outrider.support.events.RetriedStep;
 import org.bolabaden.outrider.support.internals.PreTlsConnectionCountingServer;
 import org.bolabaden.outrider.support.internals.UnixSocketServer;
 import org.bolabaden.outrider.support.internals.VertxHttpInternals;
@@ -55,7 +59,8 @@ public class ApiHttpServer implements AutoCloseable {
     private final ConnectionTimeouts commands;
     private volatile Optional<ReloadingTlsFiles> files = Optional.empty();
     private Optional<HttpServer> server = Optional.empty();
-    private Optional<CliSocketServer> socket = Optional.empty();
+    private volatile Optional<CliSocketServer> socket = Optional.empty();
+    private Optional<RetriedStep> opening = Optional.empty();
 
     ApiHttpServer(Vertx vertx, RunningConfiguration configuration, EventLog eventLog, ConnectionTimeouts connections) {
         this.vertx = vertx;
@@ -79,7 +84,10 @@ public class ApiHttpServer implements AutoCloseable {
             throw new IOException("api.tls: " + unusable.getMessage());
         }
         // Open the command socket first, so that it exists by the time the port answers.
-        socket = configuration.settings().commandSocket().flatMap(this::listen);
+        opening = configuration
+                .settings()
+                .commandSocket()
+                .map(path -> new RetriedStep(eventLog, () -> listen(path), refused -> closed(path, refused)));
         HttpServer opened = new PreTlsConnectionCountingServer(
                         vertx, options(api.listen()), new ConnectionCountLimit()::admit)
                 .connectionHandler(connections::opened)
@@ -100,20 +108,23 @@ public class ApiHttpServer implements AutoCloseable {
                 POLL_MILLIS, tick -> vertx.executeBlocking(() -> reloadTls(followed, opened), false)));
     }
 
-    /** Opens the command socket. A failure is reported as an event, and the rest of the sidecar carries on. */
-    private Optional<CliSocketServer> listen(Path path) {
+    private CompletionStage<Path> listen(Path path) {
         UnixSocketServer http = new UnixSocketServer(vertx, plain());
         http.connectionHandler(commands::opened).requestHandler(VertxHttpInternals.quarkusRoutes());
         CliSocketServer opened = new CliSocketServer(http);
         try {
             opened.listen(path);
         } catch (IOException | RuntimeException refused) {
-            eventLog.emit(Event.warn("command_socket_failed")
-                    .reason("api.socket: cannot listen on " + path + ": " + SocketFile.why(refused)
-                            + "; until a restart, commands use api.listen and the token in api.token_file"));
-            return Optional.empty();
+            return CompletableFuture.failedFuture(refused);
         }
-        return Optional.of(opened);
+        socket = Optional.of(opened);
+        return CompletableFuture.completedFuture(path);
+    }
+
+    private static Fault closed(Path path, Throwable refused) {
+        return Fault.of(Event.warn("command_socket_failed")
+                .reason("api.socket: cannot listen on " + path + ": " + SocketFile.why(refused)
+                        + "; meanwhile commands use api.listen and the token in api.token_file"));
     }
 
     /** Returns whether a {@code Host} header, with or without a port, is an accepted name of this sidecar. */
@@ -174,6 +185,7 @@ public class ApiHttpServer implements AutoCloseable {
 
     @Override
     public void close() {
+        opening.ifPresent(RetriedStep::close);
         socket.ifPresent(CliSocketServer::leave);
         server.ifPresent(HttpServer::close);
     }

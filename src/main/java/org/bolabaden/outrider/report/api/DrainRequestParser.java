@@ -6,7 +6,9 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.yaml.DurationText;
+import org.bolabaden.outrider.health.drain.DrainPurpose;
 import org.bolabaden.outrider.health.drain.DrainRequest;
+import org.bolabaden.outrider.support.json.JsonRecordCodec;
 import org.bolabaden.outrider.support.json.JsonTrees;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
@@ -16,7 +18,7 @@ final class DrainRequestParser {
             "expected {\"reason\": \"…\", \"for\": \"30m\", \"force\": true, \"accept_downtime\": true, \"move_primary\": true, \"message\": \"…\"}, all optional";
     private static final int MAX_SHOWN = 100;
     private static final Set<String> FIELDS =
-            Set.of("reason", "for", "force", "accept_downtime", "move_primary", "message");
+            Set.of("reason", "for", "force", "accept_downtime", "move_primary", "message", "purpose");
 
     private DrainRequestParser() {}
 
@@ -38,7 +40,10 @@ final class DrainRequestParser {
                 flag(root, "force"),
                 flag(root, "move_primary"),
                 text(root, "message"),
-                flag(root, "accept_downtime"));
+                flag(root, "accept_downtime"),
+                root.hasNonNull("purpose")
+                        ? JsonRecordCodec.read(root.path("purpose"), DrainPurpose.class)
+                        : DrainPurpose.NONE);
     }
 
     private static JsonNode parse(String body) {

@@ -7,9 +7,10 @@ import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 /**
  * What this node's containers of a service have answered to a request that went round the proxy.
  *
+ * @param ownError whether the answer is one that no application gives while it starts
  * @param text the request and its response, or why there is none
  */
-public record ContainerProbeResult(Outcome outcome, String text) {
+public record ContainerProbeResult(Outcome outcome, String text, boolean ownError) {
     /** From the worst to the best. */
     public enum Outcome implements LowerCaseEnum {
         /** A container refuses connections, or fails a request that has worked before. */
@@ -22,7 +23,8 @@ public record ContainerProbeResult(Outcome outcome, String text) {
     private static final ContainerProbeResult NOT_PROBED = new ContainerProbeResult(
             Outcome.UNKNOWN,
             "no probe was sent: this node's Traefik lists no container of this service,"
-                    + " or none that Outrider is allowed to probe");
+                    + " or none that Outrider is allowed to probe",
+            false);
 
     /** Returns true if the containers serve, or none may be asked. */
     public boolean hasNoFault() {
@@ -49,6 +51,7 @@ public record ContainerProbeResult(Outcome outcome, String text) {
             case FAILED, UNCLEAR, SILENT, CLOSED -> probes.worked() ? Outcome.FAILS : Outcome.UNKNOWN;
             case NOT_SENT, UNREACHABLE -> Outcome.UNKNOWN;
         };
-        return new ContainerProbeResult(outcome, probe + " " + result.text());
+        return new ContainerProbeResult(
+                outcome, probe + " " + result.text(), !result.marks().isEmpty());
     }
 }

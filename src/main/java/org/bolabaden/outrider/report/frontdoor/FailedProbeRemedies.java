@@ -1,7 +1,10 @@
 package org.bolabaden.outrider.report.frontdoor;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.health.outliers.SiteWideErrorRate;
 import org.bolabaden.outrider.report.overview.PathObservation;
+import org.bolabaden.outrider.support.events.Cause;
 import org.bolabaden.outrider.support.events.RequestPathStep;
 
 /** Says what to do about a request that was not answered well. It guesses no cause. */
@@ -11,8 +14,7 @@ final class FailedProbeRemedies {
 
     static String ofFailure(RequestPath path) {
         if (path.is(RequestPath.Trait.HAND_WRITTEN)) {
-            return "This route worked before, so look at the last change to haproxy.cfg, and at the"
-                    + " servers' logs. If the service has moved on purpose, its next client request clears"
+            return "Look at the last change to haproxy.cfg and at the servers' logs, since this route worked before. If the service has moved on purpose, its next client request clears"
                     + " this warning.";
         }
         return "Read the logs of " + path.proxy() + " and of the application, and test each address in the"
@@ -21,12 +23,17 @@ final class FailedProbeRemedies {
     }
 
     static PathObservation ofMiddleware(RequestPath path, PathObservation failure) {
-        return failure.with(
-                failure.result(),
-                failure.step(),
-                PathObservation.ofMiddlewares(path.application().accessControl().deciding()) + ": " + failure.seen()
-                        + ", although the container answers",
-                "Read the logs of Traefik, and of the bouncer or auth server that the middleware asks.");
+        return failure.marked(Stream.concat(failure.marks().stream(), Stream.of(Cause.Mark.MIDDLEWARE))
+                        .collect(Collectors.toSet()))
+                .with(
+                        failure.result(),
+                        failure.step(),
+                        "its middleware "
+                                + String.join(
+                                        " or ",
+                                        path.application().accessControl().deciding()) + " fails: " + failure.seen()
+                                + ", although the container answers",
+                        "Read the logs of Traefik, and of the bouncer or auth server that the middleware asks.");
     }
 
     static PathObservation ofLostClients(RequestPath path) {
@@ -74,8 +81,7 @@ final class FailedProbeRemedies {
             return "Connect with the service's own client, and read the server's log if that fails too.";
         }
         if (path.is(RequestPath.Trait.HAND_WRITTEN)) {
-            return "The next client request verifies the route. To have Outrider probe it, set 'hosts: [NAME]'"
-                    + " in services.yaml to the name that clients use.";
+            return "Set 'hosts: [NAME]' in services.yaml to the name that clients use, so that Outrider probes it. The next client request verifies the route too.";
         }
         return "If clients get the same response, read the application's log. Otherwise name a page that"
                 + " works, by the label 'outrider.check=/PAGE'"

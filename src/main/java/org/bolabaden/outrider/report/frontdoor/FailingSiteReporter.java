@@ -11,7 +11,8 @@ import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.overview.PathObservation;
 import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.events.EventSink;
-import org.bolabaden.outrider.support.events.FaultTracker;
+import org.bolabaden.outrider.support.events.Fault;
+import org.bolabaden.outrider.support.events.Faults;
 import org.bolabaden.outrider.support.events.RequestPathStep;
 import org.bolabaden.outrider.support.observe.DynamicLabelMeters;
 
@@ -20,12 +21,11 @@ import org.bolabaden.outrider.support.observe.DynamicLabelMeters;
  * {@link #follow}.
  */
 final class FailingSiteReporter {
-    private final FaultTracker<String> tracker = new FaultTracker<>();
-    private final EventSink events;
+    private final Faults faults;
     private volatile Set<String> failing = Set.of();
 
     FailingSiteReporter(EventSink events) {
-        this.events = events;
+        this.faults = new Faults(events);
     }
 
     /** @param unseen the names whose HAProxy does not answer, so that nothing can show their recovery */
@@ -39,25 +39,16 @@ final class FailingSiteReporter {
                                 && failing.contains(observation.name())))
                 .forEach(observation -> reasons.putIfAbsent(observation.name(), observation.seen()));
         failing = reasons.keySet();
-        FaultTracker.Changes<String> changes = tracker.update(failing);
-        changes.begun()
-                .forEach(name -> emit(Event.warn("site_failing").reason(reasons.getOrDefault(name, "")), name, plan));
-        changes.ended()
-                .forEach(name -> emit(
-                        Event.info("site_recovered")
-                                .reason("clients no longer get errors from backends that pass their health checks"),
-                        name,
-                        plan));
-    }
-
-    private void emit(Event event, String name, Plan plan) {
-        Event named = event.service(name);
-        events.emit(plan.services().values().stream()
-                .filter(planned -> planned.service().name().value().equals(name))
-                .findFirst()
-                .flatMap(ServicePlan::allMuted)
-                .map(named::muted)
-                .orElse(named));
+        faults.set(reasons.entrySet().stream()
+                .map(site -> Fault.of(Event.warn("site_failing")
+                        .service(site.getKey())
+                        .reason(site.getValue())
+                        .mutedBy(plan.services().values().stream()
+                                .filter(planned ->
+                                        planned.service().name().value().equals(site.getKey()))
+                                .findFirst()
+                                .flatMap(ServicePlan::allMuted))))
+                .toList());
     }
 
     void register(DynamicLabelMeters meters) {

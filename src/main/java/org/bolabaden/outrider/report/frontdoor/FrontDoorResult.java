@@ -2,10 +2,11 @@ package org.bolabaden.outrider.report.frontdoor;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.config.registry.routes.HopHeaders;
-import org.bolabaden.outrider.report.overview.PathObservation;
+import org.bolabaden.outrider.support.events.Cause;
 
 /**
  * What a {@link FrontDoorProbe} got, and what that shows. Pure.
@@ -56,8 +57,7 @@ record FrontDoorResult(Kind kind, int status, String text, List<FrontDoorProbe> 
         if (status / 100 == 3
                 && header.apply("Location").filter(probe::isAt).isPresent()
                 && header.apply("Set-Cookie").isEmpty()) {
-            return new FrontDoorResult(
-                    Kind.FAILED, status, PathObservation.answeredWith(status) + ", a redirect to itself");
+            return new FrontDoorResult(Kind.FAILED, status, "is answered with " + status + ", a redirect to itself");
         }
         String text =
                 MARKUP.matcher(body).replaceAll(" ").replaceAll("\\s+", " ").strip();
@@ -73,7 +73,7 @@ record FrontDoorResult(Kind kind, int status, String text, List<FrontDoorProbe> 
         };
         boolean wantsTls = status == 400 && kind == Kind.FAILED;
         return new FrontDoorResult(
-                kind, status, PathObservation.answeredWith(status) + (wantsTls ? ", which mentions HTTPS" : ""));
+                kind, status, "is answered with " + status + (wantsTls ? ", which mentions HTTPS" : ""));
     }
 
     /** The words leave out where the redirects led, since a location may hold a key. */
@@ -86,6 +86,14 @@ record FrontDoorResult(Kind kind, int status, String text, List<FrontDoorProbe> 
     /** Returns true if a working application would hardly answer so, whatever the request. */
     boolean isServerError() {
         return kind == Kind.SILENT || (status >= 500 && status != NOT_IMPLEMENTED);
+    }
+
+    Set<Cause.Mark> marks() {
+        return switch (status) {
+            case 400 -> Set.of(Cause.Mark.BAD_REQUEST);
+            case 500 -> Set.of(Cause.Mark.INTERNAL_ERROR);
+            default -> Set.of();
+        };
     }
 
     boolean isGood() {

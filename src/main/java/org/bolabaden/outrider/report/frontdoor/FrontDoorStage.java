@@ -2,13 +2,11 @@ package org.bolabaden.outrider.report.frontdoor;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -31,11 +29,10 @@ import org.bolabaden.outrider.plan.PlanToApply;
 import org.bolabaden.outrider.report.frontdoor.ProxyCertificateMonitor.HttpsName;
 import org.bolabaden.outrider.report.overview.OverviewInput;
 import org.bolabaden.outrider.report.overview.PathObservation;
-import org.bolabaden.outrider.support.events.Cause;
-import org.bolabaden.outrider.support.events.DiagnosticsProvider;
 import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.events.EventSink;
-import org.bolabaden.outrider.support.events.FaultTracker;
+import org.bolabaden.outrider.support.events.Fault;
+import org.bolabaden.outrider.support.events.Faults;
 import org.bolabaden.outrider.support.events.RequestPathStepFault;
 import org.bolabaden.outrider.support.events.SiteRequestPathFault;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -49,11 +46,11 @@ import org.jspecify.annotations.Nullable;
  * name that it should serve. The same thread runs the {@link ProxyCertificateMonitor} for its other readers. Most
  * iterations use cached results and ask the proxies nothing.
  */
-public final class FrontDoorStage implements Stage, DiagnosticsProvider {
+public final class FrontDoorStage implements Stage {
     private static final Duration PACE = Duration.ofSeconds(1);
 
     private final Inputs inputs;
-    private final EventSink events;
+
     private final PeriodicWorker worker;
     private final TraefikRoutingMonitor routing;
     private final RequestPathMonitor paths;
@@ -62,7 +59,7 @@ public final class FrontDoorStage implements Stage, DiagnosticsProvider {
     private final TlsHandshakeProber handshakes;
     private final ProxyCertificateMonitor certificates;
     private final MemoizedResult<List<HttpsName>> https = new MemoizedResult<>();
-    private final FaultTracker<String> failingServices = new FaultTracker<>();
+    private final Faults failingServices;
     private final LocalIpAddresses ownAddresses = new LocalIpAddresses();
     private @Nullable Named named;
     private volatile List<SiteRequestPathFault> faults = List.of();
@@ -99,7 +96,7 @@ public final class FrontDoorStage implements Stage, DiagnosticsProvider {
             RequestPathMonitor.Inputs pathInputs,
             EventSink events) {
         this.inputs = inputs;
-        this.events = events;
+        this.failingServices = new Faults(events);
         this.failing = new FailingSiteReporter(events);
         this.routing = new TraefikRoutingMonitor(
                 inputs.traefik().allRouters(), inputs.traefik().rateLimiter());
@@ -258,27 +255,12 @@ public final class FrontDoorStage implements Stage, DiagnosticsProvider {
                 .map(entry -> new SiteRequestPathFault(
                         entry.getKey().shown(), Optional.of(entry.getKey().service()), entry.getValue()))
                 .toList();
-        Map<String, String> reasons = byService(Stream.concat(faults.stream(), inputs.labels().get().stream()));
-        FaultTracker.Changes<String> changes = failingServices.update(reasons.keySet());
-        for (String service : changes.begun()) {
-            events.emit(Event.warn("front_door_failed")
-                    .service(service)
-                    .reason(Objects.requireNonNull(reasons.get(service))));
-        }
-        for (String service : changes.ended()) {
-            events.emit(Event.info("front_door_recovered")
-                    .service(service)
-                    .reason("the problem that front_door_failed reported for this service is over"));
-        }
-    }
-
-    private static Map<String, String> byService(Stream<SiteRequestPathFault> faults) {
-        Map<String, String> reasons = new LinkedHashMap<>();
-        faults.forEach(name -> reasons.putIfAbsent(
-                name.service().orElse(name.host()),
-                name.fault().titleFor(List.of(name.host())) + ": "
-                        + name.fault().why() + ". " + name.fault().next()));
-        return reasons;
+        failingServices.set(Stream.concat(faults.stream(), inputs.labels().get().stream())
+                .map(name -> Fault.of(Event.warn("front_door_failed")
+                        .service(name.service().orElse(name.host()))
+                        .reason(name.fault().titleFor(List.of(name.host())) + ": "
+                                + name.fault().why() + ". " + name.fault().next())))
+                .toList());
     }
 
     /** Returns the faults of the routers and certificates that this node's proxies have. */
@@ -325,10 +307,5 @@ public final class FrontDoorStage implements Stage, DiagnosticsProvider {
 
     public MissingDnsRecordCheck lookups() {
         return inputs.lookups();
-    }
-
-    @Override
-    public List<Cause> causes(Instant now) {
-        return inventory.causes(now);
     }
 }

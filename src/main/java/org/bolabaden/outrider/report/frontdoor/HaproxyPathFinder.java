@@ -143,22 +143,22 @@ record HaproxyPathFinder(NodeSettings settings, HaproxyFrontends.Reading haproxy
                         host.isEmpty()
                                 ? FrontDoorProbe.connection(bind.address())
                                 : FrontDoorProbe.request(bind.address(), bind.tls(), host, probed.path())))
-                .orElseGet(() -> haproxy.binds().isEmpty()
-                        ? RequestPath.of(
-                                OverviewInput.HAPROXY,
-                                probed.name(),
-                                host,
-                                Result.UNVERIFIED,
-                                "no client request was seen yet, and Outrider does not know where HAProxy listens",
-                                "Let Outrider read haproxy.cfg, and set its path in watcher.yaml, as in"
-                                        + " 'haproxy: {config: /etc/haproxy/haproxy.cfg}'.")
-                        : RequestPath.of(
-                                OverviewInput.HAPROXY,
-                                probed.name(),
-                                host,
-                                Result.UNVERIFIED,
-                                "no client request was seen yet, and Outrider finds no port that leads to the backend",
-                                "The next client request verifies the route. If the backend has no frontend,"
-                                        + " add one with 'default_backend' or 'use_backend' to haproxy.cfg."));
+                .orElseGet(
+                        () -> haproxy.binds().isEmpty()
+                                ? RequestPath.of(
+                                        OverviewInput.HAPROXY,
+                                        probed.name(),
+                                        host,
+                                        Result.UNVERIFIED,
+                                        "no client request was seen yet, and Outrider does not know where HAProxy listens",
+                                        "Let Outrider read haproxy.cfg, and set its path in watcher.yaml, as in"
+                                                + " 'haproxy: {config: /etc/haproxy/haproxy.cfg}'.")
+                                : RequestPath.of(
+                                        OverviewInput.HAPROXY,
+                                        probed.name(),
+                                        host,
+                                        Result.UNVERIFIED,
+                                        "no client request was seen yet, and Outrider finds no port that leads to the backend",
+                                        "If the backend has no frontend, add one with 'default_backend' or 'use_backend' to haproxy.cfg. The next client request verifies the route."));
     }
 }

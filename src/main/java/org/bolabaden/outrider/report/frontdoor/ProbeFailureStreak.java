@@ -63,6 +63,7 @@ record ProbeFailureStreak(
                 ? RequestPathStep.ROUTER
                 : RequestPathStep.CONTAINER;
         return path.known()
+                .marked(probeResult.marks())
                 .shownBy(
                         probeResult.status() == 0
                                 ? ""

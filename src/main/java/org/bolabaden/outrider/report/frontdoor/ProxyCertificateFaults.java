@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.certificates.CertificateFault;
+import org.bolabaden.outrider.support.events.Fault;
 
 /** Turns the state of the proxy's certificates into faults for the operator. */
 final class ProxyCertificateFaults {
@@ -16,10 +17,10 @@ final class ProxyCertificateFaults {
      *
      * @param missing the names that have lacked the fleet's certificate for long enough
      */
-    static List<CertificateFault> of(CertificateComparison comparison, Set<String> missing) {
-        Stream<CertificateFault> ending =
+    static List<Fault> of(CertificateComparison comparison, Set<String> missing) {
+        Stream<Fault> ending =
                 comparison.endingSoon().stream().map(certificate -> ending(certificate, comparison.now()));
-        Stream<CertificateFault> ignored =
+        Stream<Fault> ignored =
                 missing.stream().filter(comparison::holds).limit(1).map(ProxyCertificateFaults::ignored);
         return Stream.concat(ending, ignored).toList();
     }
@@ -32,12 +33,12 @@ final class ProxyCertificateFaults {
         return "certificate for " + certificate.names().names().getFirst() + " until " + certificate.notAfter();
     }
 
-    private static CertificateFault ending(PresentedCertificate certificate, Instant now) {
+    private static Fault ending(PresentedCertificate certificate, Instant now) {
         boolean over = certificate.isExpired(now);
         long hours = Duration.between(now, certificate.notAfter()).toHours();
         String left =
                 hours >= 48 ? "in " + hours / 24 + " days" : hours >= 2 ? "in " + hours + " hours" : "within two hours";
-        return new CertificateFault(
+        return CertificateFault.of(
                 subject(certificate),
                 "The certificate for " + certificate.names().names().getFirst()
                         + (over ? " has expired" : " expires " + left),
@@ -46,8 +47,8 @@ final class ProxyCertificateFaults {
                 "See 'outrider certificates' for why it was not renewed, or Traefik's log if Traefik requested it.");
     }
 
-    private static CertificateFault ignored(String name) {
-        return new CertificateFault(
+    private static Fault ignored(String name) {
+        return CertificateFault.of(
                 "edge",
                 "The proxy does not serve the certificate for " + name,
                 "Outrider supplied a valid certificate, but the proxy serves a different one",

@@ -2,7 +2,6 @@ package org.bolabaden.outrider.report.frontdoor;
 
 import io.micrometer.core.instrument.Tags;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
@@ -14,8 +13,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.apply.certificates.CertificateFault;
-import org.bolabaden.outrider.apply.certificates.CertificateFaultTracker;
 import org.bolabaden.outrider.apply.certificates.CertificateWithKey;
 import org.bolabaden.outrider.apply.certificates.FleetCertificateRepository;
 import org.bolabaden.outrider.config.registry.Configuration;
@@ -26,6 +23,8 @@ import org.bolabaden.outrider.fleet.certificates.PeerCertificateStatus;
 import org.bolabaden.outrider.report.frontdoor.TlsHandshakeProber.Target;
 import org.bolabaden.outrider.support.events.Cause;
 import org.bolabaden.outrider.support.events.EventSink;
+import org.bolabaden.outrider.support.events.Fault;
+import org.bolabaden.outrider.support.events.Faults;
 import org.bolabaden.outrider.support.observe.DynamicLabelMeters;
 import org.bolabaden.outrider.support.observe.MemoizedResult;
 import org.bolabaden.outrider.support.time.Deadline;
@@ -42,10 +41,11 @@ public final class ProxyCertificateInventory {
 
     private final FleetCertificateRepository fleet;
     private final InstantSource clock;
-    private final CertificateFaultTracker faults;
+    private final Faults faults;
     private final MemoizedResult<Map<String, String>> descriptions = new MemoizedResult<>();
     private final Deadline latestDecision = Deadline.after(GRACE.multipliedBy(2));
     private final Map<String, Deadline> graceEnds = new HashMap<>();
+    private volatile List<Cause> certificateFaults = List.of();
     private List<Target> doubtful = List.of();
     private volatile @Nullable Setup setup;
     private volatile boolean decided;
@@ -63,7 +63,7 @@ public final class ProxyCertificateInventory {
     public ProxyCertificateInventory(FleetCertificateRepository fleet, EventSink events, InstantSource clock) {
         this.fleet = fleet;
         this.clock = clock;
-        this.faults = new CertificateFaultTracker(events);
+        this.faults = new Faults(events);
         this.found = new Found(new CertificateComparison(Map.of(), List.of(), List.of(), clock.instant()), Set.of());
     }
 
@@ -118,7 +118,18 @@ public final class ProxyCertificateInventory {
                 target -> handshakes.of(target).ifPresent(result -> results.put(target.host(), result.response())));
         CertificateComparison comparison = new CertificateComparison(results, held, atPeers(peers), clock.instant());
         found = new Found(comparison, lasting(comparison.missing()));
-        faults.set(ProxyCertificateFaults.of(comparison, found.missing()));
+        List<Fault> all = ProxyCertificateFaults.of(comparison, found.missing());
+        certificateFaults =
+                all.stream().flatMap(fault -> fault.cause().stream()).toList();
+        // The overview lists an expired certificate with the names that it breaks.
+        List<String> expired = comparison.endingSoon().stream()
+                .filter(one -> one.isExpired(comparison.now()))
+                .map(ProxyCertificateFaults::subject)
+                .toList();
+        faults.set(all.stream()
+                .map(fault ->
+                        fault.event().subject().filter(expired::contains).isPresent() ? Fault.of(fault.event()) : fault)
+                .toList());
         doubtful = targets.stream()
                 .filter(target -> comparison.doubts(target.host()))
                 .toList();
@@ -187,22 +198,8 @@ public final class ProxyCertificateInventory {
         return found.comparison().results().get(HostPattern.sample(host)) instanceof TlsHandshakeResult.HasNone;
     }
 
-    public List<CertificateFault> faults() {
-        return faults.current();
-    }
-
-    /**
-     * Returns the certificate faults for {@code outrider status}. Expired certificates are left out, because
-     * {@link PresentedCertificateValidator} reports them with the host names that they break.
-     */
-    List<Cause> causes(Instant now) {
-        Set<String> expired = found.comparison().endingSoon().stream()
-                .filter(certificate -> certificate.isExpired(now))
-                .map(ProxyCertificateFaults::subject)
-                .collect(Collectors.toSet());
-        return faults.causes(now).stream()
-                .filter(cause -> !expired.contains(cause.subject()))
-                .toList();
+    public List<Cause> faults() {
+        return certificateFaults;
     }
 
     /** Registers the metrics of the proxy's certificates. */

@@ -352,7 +352,8 @@ public final class RequestPathMonitor {
                                 "a failing request",
                                 seen.account(),
                                 seen.remedy(),
-                                false)));
+                                false,
+                                seen.marks())));
             }
         }
         copies = histories.values().stream()

@@ -49,14 +49,14 @@ record RoutingFaults(Path file, Predicate<String> written, List<String> unreadab
                 "a conflicting catch-all router",
                 router + " comes first with its priority of " + by.priority() + ", and gets the requests",
                 by.provider().equals("internal")
-                        ? "That router is Traefik's own, for a redirection or the API. Serve the name at another entry point."
+                        ? "Serve the name at another entry point. That router is Traefik's own, for a redirection or the API."
                         : lowerRank(by),
                 true);
     }
 
     private static String lowerRank(Router catchAll) {
         if (catchAll.isOwn()) {
-            return "That router forwards another node's host pattern. On that node, give the router with the pattern 'priority: 10', so that it ranks below this one.";
+            return "On the node with the host pattern, give that router 'priority: 10', so that it ranks below this one.";
         }
         return catchAll.priority() > 1
                 ? "Give that router 'priority: 1', or narrow its rule."
@@ -80,7 +80,7 @@ record RoutingFaults(Path file, Predicate<String> written, List<String> unreadab
                     "not_loaded",
                     "no router in Traefik",
                     "Traefik is slow, and has not loaded " + file + " yet",
-                    "Give Traefik more CPU. If the router stays missing, Traefik's log says why.",
+                    "Give Traefik more CPU. If the router stays missing, Read Traefik's log.",
                     true);
         }
         return new RequestPathStepFault(
@@ -91,7 +91,7 @@ record RoutingFaults(Path file, Predicate<String> written, List<String> unreadab
                         + (unreadable.isEmpty()
                                 ? ""
                                 : ", and " + unreadable.getFirst() + " in the same directory cannot be read"),
-                "Traefik's log says why. One invalid file blocks the whole directory: correct or remove it."
+                "Read Traefik's log. One invalid file blocks the whole directory: correct or remove it."
                         + " If the log is silent, check that providers.file.directory is this directory, with 'watch: true'.",
                 true);
     }
@@ -102,7 +102,7 @@ record RoutingFaults(Path file, Predicate<String> written, List<String> unreadab
                 "not_written",
                 "no router in Traefik",
                 "Outrider has written no router for it to " + file,
-                "'outrider lint' and 'outrider discovered' say why.",
+                "Run 'outrider lint' and 'outrider discovered', which say why.",
                 true);
     }
 }

@@ -30,7 +30,8 @@ import org.bolabaden.outrider.support.events.Condition;
 import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.events.EventJson;
 import org.bolabaden.outrider.support.events.EventLog;
-import org.bolabaden.outrider.support.events.TrackedFault;
+import org.bolabaden.outrider.support.events.Fault;
+import org.bolabaden.outrider.support.events.Faults;
 import org.bolabaden.outrider.support.files.AtomicFile;
 import org.bolabaden.outrider.support.files.DurableDirectory;
 import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
@@ -110,9 +111,9 @@ public final class HistoryRecordingStage implements Stage {
         this.samples = samples;
         this.totals = totals;
         this.clock = clock;
-        TrackedFault damage = new TrackedFault(log);
+        Faults damage = new Faults(log);
         Consumer<String> damaged =
-                why -> damage.begins(() -> Event.warn("state_unreadable").reason(why));
+                why -> damage.set(Fault.of(Event.warn("state_unreadable").reason(why)));
         disk = new FailureReportingStateWriter(log, "a restart would lose recent incidents and uptime");
         journal = new RotatingJsonLog(directory.resolve("incidents.jsonl"), INCIDENT_BYTES);
         events = new EventHistory(directory.resolve("events.jsonl"), log, new EventJson(node));

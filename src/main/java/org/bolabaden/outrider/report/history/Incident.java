@@ -55,17 +55,10 @@ public record Incident(
         Optional<String> service = services.size() == 1 && (node.isEmpty() || condition != Condition.DOWN)
                 ? Optional.of(services.getFirst())
                 : Optional.empty();
-        return new Cause(
-                CauseKind.of(kind),
-                subject,
-                condition,
-                text,
-                "",
-                why,
-                "",
-                began,
-                new Cause.About(node, service, Optional.empty()),
-                condition == Condition.DOWN ? services : List.of());
+        return Cause.of(CauseKind.of(kind), subject, text, why, "")
+                .as(condition, condition == Condition.DOWN ? services : List.of())
+                .about(new Cause.About(node, service, Optional.empty()))
+                .began(began);
     }
 
     String key() {

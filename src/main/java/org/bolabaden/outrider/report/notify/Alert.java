@@ -11,6 +11,7 @@ import org.bolabaden.outrider.support.events.Cause;
 import org.bolabaden.outrider.support.events.CauseKind;
 import org.bolabaden.outrider.support.events.Condition;
 import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.FaultKey;
 import org.bolabaden.outrider.support.events.RequestPathStepFault;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
@@ -32,7 +33,8 @@ public record Alert(AlertType type, String subject, Cause cause, Cause reported,
     // A dead host without backends shows only by its silent Outrider.
     private static final Set<CauseKind> OF_A_NODE =
             Set.of(CauseKind.NODE, CauseKind.PROXY, CauseKind.ISOLATION, CauseKind.SIDECAR);
-    private static final Set<CauseKind> SAID_BY_THE_TITLE = Set.of(CauseKind.VISIT, CauseKind.UPDATING);
+    private static final Set<CauseKind> SAID_BY_THE_TITLE =
+            Set.of(CauseKind.SERVICE, CauseKind.GONE, CauseKind.VISIT, CauseKind.UPDATING);
 
     Alert(AlertType type, String subject, Cause cause, boolean onlyHere) {
         this(type, subject, cause, cause, onlyHere);
@@ -57,8 +59,8 @@ public record Alert(AlertType type, String subject, Cause cause, Cause reported,
         return OF_A_NODE.contains(cause.kind()) ? cause.about().node() : Optional.empty();
     }
 
-    FaultDedupKey key() {
-        return new FaultDedupKey(type.word(), service(), Optional.of(subject));
+    FaultKey key() {
+        return new FaultKey(type.word(), service(), Optional.of(subject));
     }
 
     Optional<String> service() {
@@ -129,19 +131,22 @@ public record Alert(AlertType type, String subject, Cause cause, Cause reported,
 
     /** Returns it with the fields by which receivers select, and which a webhook gets. */
     Event asEvent() {
-        boolean repeats = cause.title().equals(title())
-                || (type == AlertType.SITE_DOWN && SAID_BY_THE_TITLE.contains(cause.kind()));
+        boolean repeats = type != AlertType.SITE_DOWN
+                || (SAID_BY_THE_TITLE.contains(cause.kind())
+                        && cause.about().service().equals(service()));
         String reason = Stream.of(repeats ? cause.effect() : cause.title(), cause.why())
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining(": "));
-        return new Event(
-                isOutage() ? Event.Level.ERROR : level(cause),
-                type.word(),
-                service(),
-                isOutage() ? Optional.empty() : cause.about().backend(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.of(reason),
-                Optional.empty());
+        return Event.of(isOutage() ? Event.Level.ERROR : level(cause), type.word())
+                .at(service(), isOutage() ? Optional.empty() : cause.about().backend())
+                .reason(reason);
+    }
+
+    static FaultKey keyOfOutage(Optional<String> service) {
+        return new FaultKey(AlertType.SITE_DOWN.word(), service, service);
+    }
+
+    static FaultKey keyOfNodeOutage(String node) {
+        return new FaultKey(AlertType.NODE_DOWN.word(), Optional.empty(), Optional.of(node));
     }
 }

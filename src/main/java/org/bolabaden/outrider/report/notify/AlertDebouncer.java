@@ -15,16 +15,17 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.report.overview.Overview;
 import org.bolabaden.outrider.support.events.Cause;
 import org.bolabaden.outrider.support.events.Condition;
+import org.bolabaden.outrider.support.events.FaultKey;
 
 /** Keeps each alert from a receiver until it has lasted, and likewise its end. Not thread-safe. */
 final class AlertDebouncer {
     // A new process needs this long to find a lasting fault again, such as a peer that does not answer.
     private static final Duration SETTLING = Duration.ofSeconds(30);
 
-    private final Map<FaultDedupKey, Alert> inherited = new LinkedHashMap<>();
+    private final Map<FaultKey, Alert> inherited = new LinkedHashMap<>();
     private Instant settled = Instant.MIN;
-    private final Map<FaultDedupKey, DebouncedAlert> seen = new LinkedHashMap<>();
-    private final Map<FaultDedupKey, Instant> endedAt = new HashMap<>();
+    private final Map<FaultKey, DebouncedAlert> seen = new LinkedHashMap<>();
+    private final Map<FaultKey, Instant> endedAt = new HashMap<>();
 
     /**
      * Records the alerts that are selected, and returns those whose cause has lasted long enough.
@@ -32,11 +33,7 @@ final class AlertDebouncer {
      * @param told tells whether the receiver has got an alert's message
      */
     List<DebouncedAlert> lasting(
-            FiringAlerts alerts,
-            Predicate<Alert> selected,
-            Predicate<FaultDedupKey> told,
-            AlertDelay delay,
-            Instant now) {
+            FiringAlerts alerts, Predicate<Alert> selected, Predicate<FaultKey> told, AlertDelay delay, Instant now) {
         seen.values().removeIf(debounced -> debounced.isOver(delay, now));
         seen.replaceAll((_, debounced) -> debounced.away(now));
         alerts.firing().values().stream()
@@ -72,11 +69,11 @@ final class AlertDebouncer {
      * Takes the ends that the overview shows now, and returns those that have held, each with the time at which it
      * began.
      */
-    Map<FaultDedupKey, FaultNotificationState.End> lastingEnds(
-            Map<FaultDedupKey, FaultNotificationState.End> ends, AlertDelay delay, Instant now) {
+    Map<FaultKey, FaultNotificationState.End> lastingEnds(
+            Map<FaultKey, FaultNotificationState.End> ends, AlertDelay delay, Instant now) {
         endedAt.keySet().retainAll(ends.keySet());
         endedAt.values().removeIf(now::isBefore);
-        Map<FaultDedupKey, FaultNotificationState.End> held = new HashMap<>();
+        Map<FaultKey, FaultNotificationState.End> held = new HashMap<>();
         ends.forEach((key, end) -> {
             Instant at = endedAt.computeIfAbsent(key, _ -> now);
             if (!now.isBefore(at.plus(delay.untilRecovery()))) {
@@ -94,7 +91,7 @@ final class AlertDebouncer {
     }
 
     /** Returns each alert of the previous process that this one has not found again, once. */
-    List<Alert> notFoundAgain(Predicate<FaultDedupKey> told, Instant now) {
+    List<Alert> notFoundAgain(Predicate<FaultKey> told, Instant now) {
         inherited.keySet().removeIf(told);
         List<Alert> gone = now.isBefore(settled)
                 ? List.of()

@@ -6,6 +6,8 @@ import java.util.HexFormat;
 import org.bolabaden.outrider.support.events.Cause;
 import org.bolabaden.outrider.support.events.CauseKind;
 import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.FaultKey;
+import org.bolabaden.outrider.support.events.FaultKind;
 import org.bolabaden.outrider.support.files.Sha256;
 
 /**
@@ -15,12 +17,12 @@ import org.bolabaden.outrider.support.files.Sha256;
 record AlertDedupKeys(String node) {
     private static final int HASH_BYTES = 8;
 
-    String of(FaultDedupKey key, FaultNotificationState notification) {
+    String of(FaultKey key, FaultNotificationState notification) {
         return hash(key, notification.alert().map(this::place).orElseGet(() -> place(key, notification.event())));
     }
 
     /** Two one-off events are the same only if they report the same change. */
-    String ofEvent(FaultDedupKey key, FaultNotificationState notification) {
+    String ofEvent(FaultKey key, FaultNotificationState notification) {
         return hash(
                 "news",
                 of(key, notification),
@@ -30,11 +32,11 @@ record AlertDedupKeys(String node) {
 
     /** Returns the name under which the peers report that this node is down. */
     String ofOwnOutage() {
-        return hash(FaultDedupKey.ofNodeOutage(node), "");
+        return hash(Alert.keyOfNodeOutage(node), "");
     }
 
     /** The faults that one message reports of one cause are one incident. */
-    String ofIncident(FaultDedupKey key, FaultNotificationState notification, Instant sent) {
+    String ofIncident(FaultKey key, FaultNotificationState notification, Instant sent) {
         return hash(
                 node, sent.toString(), notification.alert().map(Alert::root).orElseGet(() -> of(key, notification)));
     }
@@ -51,14 +53,14 @@ record AlertDedupKeys(String node) {
         return cause.kind() == CauseKind.REGISTRY ? cause.why() : node;
     }
 
-    private String place(FaultDedupKey key, Event event) {
-        if (key.isOf(NotifiableFaultKind.REGISTRY)) {
+    private String place(FaultKey key, Event event) {
+        if (key.isOf(FaultKind.REGISTRY)) {
             return event.reason().orElse(node);
         }
-        return event.service().or(event::backend).isPresent() && !key.isOf(NotifiableFaultKind.RECEIVER) ? "" : node;
+        return event.service().or(event::backend).isPresent() && !key.isOf(FaultKind.RECEIVER) ? "" : node;
     }
 
-    private static String hash(FaultDedupKey key, String place) {
+    private static String hash(FaultKey key, String place) {
         return hash(key.kind(), key.service().orElse(""), key.backend().orElse(""), place);
     }
 

@@ -13,7 +13,6 @@ import org.bolabaden.outrider.support.observe.PrintableText;
 
 /** Words the beginning and the end of outages, so that each names the thing that failed. Pure. */
 final class AlertTitles {
-    private static final String SILENT = " does not answer";
 
     private AlertTitles() {}
 
@@ -60,15 +59,12 @@ final class AlertTitles {
 
     /** Returns the recovery of the part of a node that had failed; empty if a whole host or a site had. */
     private static Optional<String> ofPart(Alert alert) {
-        String title = alert.reported().title();
-        String back = title.replaceFirst(" (is|are) down$", " $1 back").replaceFirst(SILENT + "$", " answers again");
-        return alert.type() == AlertType.SITE_DOWN || isOfHost(alert.reported()) || back.equals(title)
-                ? Optional.empty()
-                : Optional.of(oneLine(back));
+        return Optional.of(oneLine(alert.reported().recovery()))
+                .filter(back -> alert.type() != AlertType.SITE_DOWN && !back.isEmpty());
     }
 
     private static boolean isOfHost(Cause cause) {
-        return cause.kind() == CauseKind.NODE && cause.title().endsWith(SILENT);
+        return cause.kind() == CauseKind.NODE && cause.recovery().isEmpty();
     }
 
     private static String clauses(

@@ -9,6 +9,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.FaultKey;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
 /**
@@ -71,15 +72,7 @@ public final class AlertmanagerBody {
     private static void add(
             ArrayNode alerts, NotificationMessage message, NotificationLine line, Event.Level level, Duration lasts) {
         // Alertmanager identifies an alert by its labels, so they must stay the same while a fault's events change.
-        FaultDedupKey key = FaultDedupKey.of(new Event(
-                level,
-                line.event(),
-                line.service(),
-                line.backend(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.of(line.reason()),
-                Optional.empty()));
+        FaultKey key = line.key();
         ObjectNode alert = alerts.addObject()
                 .put(
                         "startsAt",

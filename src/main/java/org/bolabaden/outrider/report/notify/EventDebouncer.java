@@ -9,6 +9,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.report.overview.RedeployAlertSuppression;
 import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.FaultKey;
+import org.bolabaden.outrider.support.events.FaultKind;
 
 /**
  * Keeps from a receiver the events that open a fault, until that has outlasted the {@link AlertDelay}. One that ends
@@ -16,23 +18,21 @@ import org.bolabaden.outrider.support.events.Event;
  * or else as long as an alert does. Not thread-safe.
  */
 final class EventDebouncer {
-    private static final Set<String> OF_AN_UPDATE = Set.of(
-            "backend_down",
-            "backend_held",
-            "backend_released",
-            "backend_ejected",
-            "front_door_failed",
-            "site_failing",
-            "route_lost",
-            "route_contested");
+    private static final Set<FaultKind> OF_AN_UPDATE = Set.of(
+            FaultKind.BACKEND,
+            FaultKind.OUTLIER,
+            FaultKind.FRONT_DOOR,
+            FaultKind.FAILING,
+            FaultKind.GONE,
+            FaultKind.ROUTE);
 
-    private final Map<FaultDedupKey, FaultNotificationState> waiting = new LinkedHashMap<>();
+    private final Map<FaultKey, FaultNotificationState> waiting = new LinkedHashMap<>();
     private RedeployAlertSuppression suppression = RedeployAlertSuppression.NONE;
 
     /** Returns true if the event, which opens a fault, has to wait. */
     boolean holds(Event event, ReceiverEventFilter filter, Instant at) {
         boolean ofUpdate = filter.selection().events().isEmpty()
-                && OF_AN_UPDATE.contains(event.name())
+                && FaultKind.of(event).filter(OF_AN_UPDATE::contains).isPresent()
                 && (isUpdating(event)
                         || event.service()
                                 .filter(suppression.containers()::contains)
@@ -40,8 +40,7 @@ final class EventDebouncer {
         if (!filter.delay().isSet() && !ofUpdate) {
             return false;
         }
-        waiting.merge(
-                FaultDedupKey.of(event), FaultNotificationState.open(event, at), (known, _) -> known.goesOn(event));
+        waiting.merge(FaultKey.of(event), FaultNotificationState.open(event, at), (known, _) -> known.goesOn(event));
         return true;
     }
 
@@ -49,11 +48,11 @@ final class EventDebouncer {
     void endBy(Event event) {
         if (endsACopy(event)) {
             drop(key -> key.service().equals(event.service()) && key.backend().equals(event.backend()));
-        } else if (FaultDedupKey.transition(event) == AlertTransition.FORGETS) {
+        } else if (AlertTransition.of(event) == AlertTransition.FORGETS) {
             drop(key -> key.service().equals(event.service()));
-        } else if (FaultDedupKey.transition(event) == AlertTransition.CLOSES
-                || FaultDedupKey.transition(event) == AlertTransition.CLOSES_WITH_NEWS) {
-            waiting.remove(FaultDedupKey.of(event));
+        } else if (AlertTransition.of(event) == AlertTransition.CLOSES
+                || AlertTransition.of(event) == AlertTransition.CLOSES_WITH_NEWS) {
+            waiting.remove(FaultKey.of(event));
         }
     }
 
@@ -61,7 +60,7 @@ final class EventDebouncer {
         return event.name().equals("backend_absent");
     }
 
-    void drop(Predicate<FaultDedupKey> ended) {
+    void drop(Predicate<FaultKey> ended) {
         waiting.keySet().removeIf(ended);
     }
 
@@ -72,7 +71,7 @@ final class EventDebouncer {
                 .filter(notification -> !ready(notification, delay).isAfter(now)
                         || notification.since().isAfter(now))
                 .toList();
-        due.forEach(notification -> waiting.remove(FaultDedupKey.of(notification.event())));
+        due.forEach(notification -> waiting.remove(FaultKey.of(notification.event())));
         return due;
     }
 

@@ -96,6 +96,7 @@ record FaultNotificationState(
                 since,
                 end.map(last -> Duration.between(since, last.at())),
                 times,
-                alert);
+                alert,
+                AlertTransition.key(event));
     }
 }

@@ -18,6 +18,7 @@ import org.bolabaden.outrider.support.events.AlertType;
 import org.bolabaden.outrider.support.events.Cause;
 import org.bolabaden.outrider.support.events.CauseKind;
 import org.bolabaden.outrider.support.events.Condition;
+import org.bolabaden.outrider.support.events.FaultKey;
 
 /**
  * The overview as receivers get it: one {@link Alert} for each service that is down, each node that is down, and each
@@ -28,7 +29,7 @@ public final class FiringAlerts {
     private final Overview overview;
     private final Predicate<String> muted;
     private final Set<String> crashed;
-    private final Map<FaultDedupKey, Alert> firing = new LinkedHashMap<>();
+    private final Map<FaultKey, Alert> firing = new LinkedHashMap<>();
     private final Set<String> downServices = new HashSet<>();
     private final Set<String> downNodes = new HashSet<>();
     private final Set<String> causes = new HashSet<>();
@@ -81,8 +82,7 @@ public final class FiringAlerts {
                 service,
                 service + " is down",
                 "",
-                "'outrider explain " + service + "' says more.",
-                Instant.EPOCH,
+                "Run 'outrider explain " + service + "'.",
                 List.of(service));
     }
 
@@ -111,10 +111,10 @@ public final class FiringAlerts {
     /** Returns the alerts for a receiver with a delay, to which a site that is updating without a hold is down like any other. */
     FiringAlerts withUpdates() {
         return new FiringAlerts(
-                overview.with(cause -> cause.kind() == CauseKind.UPDATING
-                                && !cause.effect().equals(RedeployAlertSuppression.REQUESTS_WAIT)
-                        ? cause.as(Condition.DOWN, List.of(cause.subject()))
-                        : cause),
+                overview.with(cause ->
+                        cause.kind() == CauseKind.UPDATING && !cause.marks().contains(Cause.Mark.REQUESTS_WAIT)
+                                ? cause.as(Condition.DOWN, List.of(cause.subject()))
+                                : cause),
                 muted,
                 crashed);
     }
@@ -142,7 +142,7 @@ public final class FiringAlerts {
         return suppression().covers(alert.cause()) ? RedeployAlertSuppression.MAX_UPDATE : alert.minDuration();
     }
 
-    Map<FaultDedupKey, Alert> firing() {
+    Map<FaultKey, Alert> firing() {
         return Collections.unmodifiableMap(firing);
     }
 

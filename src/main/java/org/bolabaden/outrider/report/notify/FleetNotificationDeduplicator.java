@@ -19,6 +19,7 @@ import org.bolabaden.outrider.fleet.peers.AlertDeliveryReport.Phase;
 import org.bolabaden.outrider.report.overview.RedeployAlertSuppression;
 import org.bolabaden.outrider.support.events.AlertType;
 import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.FaultKey;
 
 /**
  * What the whole fleet has delivered to one receiver, as far as this node knows. Not thread-safe.
@@ -42,7 +43,7 @@ final class FleetNotificationDeduplicator {
     private static final Duration FOR_THE_REST = RedeployAlertSuppression.MAX_UPDATE;
 
     private final AlertDedupKeys keys;
-    private final Map<FaultDedupKey, Delivered> known = new LinkedHashMap<>();
+    private final Map<FaultKey, Delivered> known = new LinkedHashMap<>();
     private final Map<Delivered, Instant> clearedUntil = new LinkedHashMap<>();
     private Map<String, List<Delivered>> ofPeers = Map.of();
 
@@ -59,7 +60,7 @@ final class FleetNotificationDeduplicator {
     }
 
     /** Returns the notification with what the peers have delivered of it, or empty if nothing of it is left to tell. */
-    Optional<FaultNotificationState> compared(FaultDedupKey key, FaultNotificationState notification, Instant now) {
+    Optional<FaultNotificationState> compared(FaultKey key, FaultNotificationState notification, Instant now) {
         if (ofPeers.isEmpty()) {
             return Optional.of(notification);
         }
@@ -78,7 +79,7 @@ final class FleetNotificationDeduplicator {
     }
 
     private FaultNotificationState adopt(
-            FaultDedupKey key, FaultNotificationState notification, Delivered theirs, Instant now) {
+            FaultKey key, FaultNotificationState notification, Delivered theirs, Instant now) {
         if (theirs.level().compareTo(notification.event().level()) < 0) {
             return notification;
         }
@@ -122,22 +123,21 @@ final class FleetNotificationDeduplicator {
      * Returns true if a peer has delivered this one-off event. An unclean stop is known if a peer has reported this
      * node as down.
      */
-    boolean hasEvent(FaultDedupKey key, FaultNotificationState notification) {
+    boolean hasEvent(FaultKey key, FaultNotificationState notification) {
         return key.kind().equals(AlertType.UNCLEAN_STOP.word())
                 ? uncleared(keys.ofOwnOutage()).findAny().isPresent()
                 : ofPeers.containsKey(keys.ofEvent(key, notification));
     }
 
     /** Returns the faults that are over here, and whose recovery has to wait. */
-    Set<FaultDedupKey> unfinished(
-            Map<FaultDedupKey, FaultNotificationState> notifications, AlertDelay delay, Instant now) {
+    Set<FaultKey> unfinished(Map<FaultKey, FaultNotificationState> notifications, AlertDelay delay, Instant now) {
         Set<String> incidents = Stream.concat(
                         report(notifications, now).stream(),
                         ofPeers.keySet().stream().flatMap(this::uncleared))
                 .filter(delivered -> delivered.phase() == Phase.OPEN)
                 .map(Delivered::incident)
                 .collect(Collectors.toSet());
-        Set<FaultDedupKey> waiting = new HashSet<>();
+        Set<FaultKey> waiting = new HashSet<>();
         notifications.forEach((key, notification) -> notification.end().ifPresent(end -> {
             Delivered own = known.get(key);
             if (own != null
@@ -155,7 +155,7 @@ final class FleetNotificationDeduplicator {
     }
 
     /** Records that this node has delivered the fault, its repetition or its end. */
-    void sent(FaultDedupKey key, FaultNotificationState notification, Instant now) {
+    void sent(FaultKey key, FaultNotificationState notification, Instant now) {
         Delivered before = known.get(key);
         Event.Level level = notification.event().level();
         known.put(
@@ -173,17 +173,17 @@ final class FleetNotificationDeduplicator {
         }
     }
 
-    void sentEvent(FaultDedupKey key, FaultNotificationState notification, Instant now) {
+    void sentEvent(FaultKey key, FaultNotificationState notification, Instant now) {
         clearedUntil.put(cleared(keys.ofEvent(key, notification), ""), now.plus(SAME_EVENT));
     }
 
-    private void clear(FaultDedupKey key, Instant now) {
+    private void clear(FaultKey key, Instant now) {
         Optional.ofNullable(known.remove(key))
                 .ifPresent(own -> clearedUntil.put(cleared(own.fault(), own.incident()), now.plus(CLEARED_KEPT)));
     }
 
     /** Returns what the peers are told. */
-    List<Delivered> report(Map<FaultDedupKey, FaultNotificationState> notifications, Instant now) {
+    List<Delivered> report(Map<FaultKey, FaultNotificationState> notifications, Instant now) {
         List<Delivered> all = new ArrayList<>();
         notifications.forEach((key, notification) -> {
             Delivered own = known.get(key);

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.Optional;
 import org.bolabaden.outrider.support.events.AlertType;
 import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.FaultKey;
 
 /**
  * One line of a message.
@@ -28,7 +29,8 @@ public record NotificationLine(
         Instant since,
         Optional<Duration> lasted,
         int times,
-        Optional<Alert> alert) {
+        Optional<Alert> alert,
+        FaultKey key) {
 
     /** Creates the line for an event. */
     public NotificationLine(
@@ -41,7 +43,18 @@ public record NotificationLine(
             Instant since,
             Optional<Duration> lasted,
             int times) {
-        this(kind, level, event, service, backend, reason, since, lasted, times, Optional.empty());
+        this(
+                kind,
+                level,
+                event,
+                service,
+                backend,
+                reason,
+                since,
+                lasted,
+                times,
+                Optional.empty(),
+                AlertTransition.key(Event.of(level, event).at(service, backend)));
     }
 
     boolean is(AlertType type) {

@@ -16,6 +16,8 @@ import org.bolabaden.outrider.fleet.peers.AlertDeliveryReport;
 import org.bolabaden.outrider.support.events.AlertType;
 import org.bolabaden.outrider.support.events.Cause;
 import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.FaultKey;
+import org.bolabaden.outrider.support.events.FaultKind;
 
 /**
  * Tracks what one receiver has been told, and what is still to be sent. It depends only on overviews, events and
@@ -46,12 +48,12 @@ public final class NotificationTracker {
             Set.of("traefik_down", "haproxy_down", "isolated", AlertType.UNCLEAN_STOP.word());
 
     private final String node;
-    private final Map<FaultDedupKey, FaultNotificationState> notifications = new LinkedHashMap<>();
+    private final Map<FaultKey, FaultNotificationState> notifications = new LinkedHashMap<>();
     private final PendingOneOffNotifications oneOffs = new PendingOneOffNotifications();
     private final AlertDebouncer alertDebouncer = new AlertDebouncer();
     private final EventDebouncer eventDebouncer = new EventDebouncer();
     private FleetNotificationDeduplicator deduplicator;
-    private Set<FaultDedupKey> unfinished = Set.of();
+    private Set<FaultKey> unfinished = Set.of();
     private ReceiverEventFilter filter;
     private NotificationRateLimit rateLimit;
     private Optional<Instant> waitingSince = Optional.empty();
@@ -75,15 +77,15 @@ public final class NotificationTracker {
             return;
         }
         eventDebouncer.endBy(event);
-        switch (FaultDedupKey.transition(event)) {
+        switch (AlertTransition.of(event)) {
             case OPENS -> {
-                if (notifications.containsKey(FaultDedupKey.of(event)) || !eventDebouncer.holds(event, filter, at)) {
+                if (notifications.containsKey(FaultKey.of(event)) || !eventDebouncer.holds(event, filter, at)) {
                     opens(event, at);
                 }
             }
-            case CLOSES -> closes(FaultDedupKey.of(event), at, event.reason());
+            case CLOSES -> closes(FaultKey.of(event), at, event.reason());
             case CLOSES_WITH_NEWS, NEWS -> {
-                if (!closes(FaultDedupKey.of(event), at, event.reason()) && filter.selects(event)) {
+                if (!closes(FaultKey.of(event), at, event.reason()) && filter.selects(event)) {
                     oneOffs.addEvent(event, at);
                 }
             }
@@ -131,13 +133,13 @@ public final class NotificationTracker {
     }
 
     private void followEnds(FiringAlerts alerts, Instant now) {
-        Map<FaultDedupKey, FaultNotificationState.End> shown = new HashMap<>();
+        Map<FaultKey, FaultNotificationState.End> shown = new HashMap<>();
         notifications.forEach((key, notification) -> notification
                 .alert()
                 .filter(_ -> !alerts.firing().containsKey(key))
                 .flatMap(alert -> alerts.endOf(alert, now))
                 .ifPresent(end -> shown.put(key, end)));
-        Map<FaultDedupKey, FaultNotificationState.End> held = alertDebouncer.lastingEnds(shown, filter.delay(), now);
+        Map<FaultKey, FaultNotificationState.End> held = alertDebouncer.lastingEnds(shown, filter.delay(), now);
         for (FaultNotificationState notification : List.copyOf(notifications.values())) {
             notification.alert().ifPresent(alert -> {
                 Optional<FaultNotificationState.End> end = Optional.ofNullable(held.get(alert.key()));
@@ -154,12 +156,10 @@ public final class NotificationTracker {
 
     /** The message that this node's proxy is down has said that its clients get nothing. */
     private boolean isKnownSymptom(Alert alert) {
-        return filter.skipsSymptoms()
-                && alert.isSiteBehindProxyOf(node)
-                && wasNotified(FaultDedupKey.ofNodeOutage(node));
+        return filter.skipsSymptoms() && alert.isSiteBehindProxyOf(node) && wasNotified(Alert.keyOfNodeOutage(node));
     }
 
-    private boolean wasNotified(FaultDedupKey key) {
+    private boolean wasNotified(FaultKey key) {
         FaultNotificationState notification = notifications.get(key);
         return notification != null && notification.notifiedAt().isPresent();
     }
@@ -255,12 +255,12 @@ public final class NotificationTracker {
     }
 
     /** Returns true if the key's service is down, as the receiver knows or is about to learn. */
-    private boolean isDown(FaultDedupKey key) {
-        FaultNotificationState outage = notifications.get(FaultDedupKey.ofOutage(key.service()));
-        return outage != null && (!outage.isOver() || unfinished.contains(FaultDedupKey.ofOutage(key.service())));
+    private boolean isDown(FaultKey key) {
+        FaultNotificationState outage = notifications.get(Alert.keyOfOutage(key.service()));
+        return outage != null && (!outage.isOver() || unfinished.contains(Alert.keyOfOutage(key.service())));
     }
 
-    private boolean endsLater(FaultDedupKey key, FaultNotificationState notification) {
+    private boolean endsLater(FaultKey key, FaultNotificationState notification) {
         return notification.isOver() && (isDown(key) || unfinished.contains(key));
     }
 
@@ -282,13 +282,12 @@ public final class NotificationTracker {
     /**
      * Ends the faults of everything that is no longer configured.
      *
-     * @param listed tests whether a service, one of its backends, an output or a receiver is still configured
+     * @param listed tests whether a service or one of its backends is still configured
      */
     public void retain(Predicate<Listed> listed, Instant at) {
-        Predicate<FaultDedupKey> unlisted =
-                key -> key.isListed() && !listed.test(new Listed(key.service(), key.backend()));
+        Predicate<FaultKey> unlisted = key -> isListed(key) && !listed.test(new Listed(key.service(), key.backend()));
         eventDebouncer.drop(unlisted);
-        List<FaultDedupKey> gone = notifications.entrySet().stream()
+        List<FaultKey> gone = notifications.entrySet().stream()
                 .filter(entry -> entry.getValue().alert().isEmpty())
                 .map(Map.Entry::getKey)
                 .filter(unlisted)
@@ -298,13 +297,17 @@ public final class NotificationTracker {
     }
 
     /**
-     * Identifies what a fault is about: a service, or one of its backends. Without a service, {@code backend} holds
-     * the name of an output or a receiver, as in events.
+     * Identifies what a fault is about: a service, or one of its backends.
      */
     public record Listed(Optional<String> service, Optional<String> backend) {}
 
+    /** A Sentinel can also be found through other Sentinels, and the registry may lack a lost name. */
+    private static boolean isListed(FaultKey key) {
+        return key.service().isPresent() && !key.isOf(FaultKind.GONE);
+    }
+
     private void opens(Event event, Instant at) {
-        FaultDedupKey key = FaultDedupKey.of(event);
+        FaultKey key = FaultKey.of(event);
         FaultNotificationState known = notifications.get(key);
         if (known != null) {
             notifications.put(key, known.goesOn(event));
@@ -316,7 +319,7 @@ public final class NotificationTracker {
     }
 
     /** Ends a fault. Returns whether there was one that the receiver was told of, or would have been. */
-    private boolean closes(FaultDedupKey key, Instant at, Optional<String> reason) {
+    private boolean closes(FaultKey key, Instant at, Optional<String> reason) {
         FaultNotificationState known = notifications.get(key);
         if (known == null) {
             return false;
@@ -333,7 +336,7 @@ public final class NotificationTracker {
 
     /** Ends all faults of the event's service. One that the receiver was not told of leaves no trace. */
     private void forgets(Event event, Instant at) {
-        Predicate<FaultDedupKey> ofService = key -> key.service().equals(event.service());
+        Predicate<FaultKey> ofService = key -> key.service().equals(event.service());
         oneOffs.dropBriefs(ofService);
         notifications
                 .entrySet()
@@ -343,7 +346,7 @@ public final class NotificationTracker {
                 (key, notification) -> ofService.test(key) ? notification.forgotten(at, event.reason()) : notification);
     }
 
-    private void brief(FaultDedupKey key, FaultNotificationState over, Instant at) {
+    private void brief(FaultKey key, FaultNotificationState over, Instant at) {
         if (!isDown(key)) {
             oneOffs.addBrief(key, over, at);
         }
@@ -459,7 +462,7 @@ public final class NotificationTracker {
         rateLimit = rateLimit.spent(now, filter.pace().maxPerHour());
     }
 
-    private FaultNotificationState sent(FaultDedupKey key, FaultNotificationState notification, Instant now) {
+    private FaultNotificationState sent(FaultKey key, FaultNotificationState notification, Instant now) {
         deduplicator.sent(key, notification, now);
         return notification.notified(now);
     }

@@ -10,6 +10,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.FaultKey;
 
 /**
  * What a receiver is yet to learn of things that are over: one-off events, and faults that ended before they were told.
@@ -21,8 +22,8 @@ final class PendingOneOffNotifications {
     // Events beyond this limit are only counted.
     private static final int MAX_ENTRIES = 200;
 
-    private final Map<FaultDedupKey, Counted> events = new LinkedHashMap<>();
-    private final Map<FaultDedupKey, Counted> briefs = new LinkedHashMap<>();
+    private final Map<FaultKey, Counted> events = new LinkedHashMap<>();
+    private final Map<FaultKey, Counted> briefs = new LinkedHashMap<>();
     private long missed;
 
     /**
@@ -45,7 +46,7 @@ final class PendingOneOffNotifications {
     }
 
     void addEvent(Event event, Instant at) {
-        FaultDedupKey key = FaultDedupKey.of(event);
+        FaultKey key = AlertTransition.key(event);
         if (events.containsKey(key) || events.size() < MAX_ENTRIES) {
             events.merge(key, new Counted(FaultNotificationState.open(event, at), 1), Counted::again);
         } else {
@@ -53,7 +54,7 @@ final class PendingOneOffNotifications {
         }
     }
 
-    void addBrief(FaultDedupKey key, FaultNotificationState over, Instant at) {
+    void addBrief(FaultKey key, FaultNotificationState over, Instant at) {
         briefs.values().removeIf(brief -> brief.isForgotten(at));
         if (briefs.containsKey(key) || briefs.size() < MAX_ENTRIES) {
             briefs.merge(key, new Counted(over, 1), Counted::again);
@@ -68,14 +69,14 @@ final class PendingOneOffNotifications {
         return missed;
     }
 
-    void drop(BiPredicate<FaultDedupKey, FaultNotificationState> needless) {
+    void drop(BiPredicate<FaultKey, FaultNotificationState> needless) {
         List.of(events, briefs)
                 .forEach(all -> all.entrySet()
                         .removeIf(entry ->
                                 needless.test(entry.getKey(), entry.getValue().notification())));
     }
 
-    void dropBriefs(Predicate<FaultDedupKey> needless) {
+    void dropBriefs(Predicate<FaultKey> needless) {
         briefs.keySet().removeIf(needless);
     }
 
@@ -95,7 +96,7 @@ final class PendingOneOffNotifications {
     }
 
     /** Hands each to the consumer, and forgets them all. */
-    void markNotified(BiConsumer<FaultDedupKey, FaultNotificationState> sent) {
+    void markNotified(BiConsumer<FaultKey, FaultNotificationState> sent) {
         List.of(events, briefs).forEach(all -> all.forEach((key, counted) -> sent.accept(key, counted.notification())));
         events.clear();
         briefs.clear();

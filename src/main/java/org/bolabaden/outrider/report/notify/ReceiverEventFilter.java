@@ -6,6 +6,8 @@ import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Sele
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.support.events.CauseKind;
 import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.FaultKey;
+import org.bolabaden.outrider.support.events.FaultKind;
 
 /**
  * Which events one receiver is sent, and how often.
@@ -17,25 +19,23 @@ public record ReceiverEventFilter(
         String receiver, Selection selection, NotificationReceiver.Pace pace, boolean readByPeople) {
     // The overview has a cause for each of these. Coming at times of their own, they would make more messages of one
     // incident.
-    private static final Set<String> IN_THE_OVERVIEW = Set.of(
-            "backend_down",
-            "backend_held",
-            "backend_released",
-            "backend_ejected",
-            "site_failing",
-            "front_door_failed",
-            "route_lost",
-            "panic",
-            "isolated",
-            "haproxy_down",
-            "traefik_down",
-            "traefik_slow",
-            "traefik_api_failed",
-            "traefik_metrics_failed",
-            "docker_failed",
-            "peer_down",
-            "hop_lost",
-            "notification_failed");
+    private static final Set<FaultKind> IN_THE_OVERVIEW = Set.of(
+            FaultKind.BACKEND,
+            FaultKind.OUTLIER,
+            FaultKind.FAILING,
+            FaultKind.FRONT_DOOR,
+            FaultKind.GONE,
+            FaultKind.PANIC,
+            FaultKind.ISOLATION,
+            FaultKind.HAPROXY,
+            FaultKind.TRAEFIK,
+            FaultKind.SLOW,
+            FaultKind.TRAEFIK_API,
+            FaultKind.TRAEFIK_METRICS,
+            FaultKind.DOCKER,
+            FaultKind.PEER,
+            FaultKind.HOP,
+            FaultKind.RECEIVER);
 
     /** The rules of a receiver. */
     public static ReceiverEventFilter of(NotificationReceiver receiver) {
@@ -72,7 +72,7 @@ public record ReceiverEventFilter(
         if (concernsThisReceiver(event)) {
             return false;
         }
-        return switch (FaultDedupKey.transition(event)) {
+        return switch (AlertTransition.of(event)) {
             case CLOSES, CLOSES_WITH_NEWS, FORGETS -> true;
             case OPENS, NEWS -> selects(event) || EventDebouncer.endsACopy(event);
         };
@@ -81,7 +81,9 @@ public record ReceiverEventFilter(
     /** Returns whether the event is severe enough, selected by the receiver, and not muted. */
     boolean selects(Event event) {
         return !event.isMuted()
-                && !(skipsSymptoms() && IN_THE_OVERVIEW.contains(event.name()))
+                && !(skipsSymptoms()
+                        && (event.level() != Event.Level.INFO || AlertTransition.of(event) == AlertTransition.OPENS)
+                        && FaultKind.of(event).filter(IN_THE_OVERVIEW::contains).isPresent())
                 && event.level().compareTo(selection.minLevel()) >= 0
                 && (selection.events().isEmpty() || selection.events().contains(event.name()))
                 && (selection.services().isEmpty()
@@ -93,8 +95,8 @@ public record ReceiverEventFilter(
     }
 
     private boolean concernsThisReceiver(Event event) {
-        FaultDedupKey key = FaultDedupKey.of(event);
-        return key.isOf(NotifiableFaultKind.RECEIVER)
+        FaultKey key = FaultKey.of(event);
+        return key.isOf(FaultKind.RECEIVER)
                 && key.backend().filter(receiver::equals).isPresent();
     }
 }

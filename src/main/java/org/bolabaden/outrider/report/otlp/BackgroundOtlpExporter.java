@@ -30,6 +30,7 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings.Otlp;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.verdicts.BackendVerdictChange;
 import org.bolabaden.outrider.support.events.EventLog;
+import org.bolabaden.outrider.support.events.Faults;
 import org.bolabaden.outrider.support.observe.MetricsWriter;
 
 /**
@@ -124,7 +125,7 @@ public final class BackgroundOtlpExporter implements AutoCloseable {
         return SdkTracerProvider.builder()
                 .setResource(resource)
                 .addSpanProcessor(BatchSpanProcessor.builder(
-                                new MonitoredSpanExporter(to, new ExportFailureReporter(events, "traces")))
+                                new MonitoredSpanExporter(to, new ExportFailureReporter(new Faults(events), "traces")))
                         .setScheduleDelay(SOON)
                         .build())
                 .build();
@@ -140,7 +141,7 @@ public final class BackgroundOtlpExporter implements AutoCloseable {
         return SdkLoggerProvider.builder()
                 .setResource(resource)
                 .addLogRecordProcessor(BatchLogRecordProcessor.builder(
-                                new MonitoredLogExporter(to, new ExportFailureReporter(events, "logs")))
+                                new MonitoredLogExporter(to, new ExportFailureReporter(new Faults(events), "logs")))
                         .setScheduleDelay(SOON)
                         .build())
                 .build();
@@ -157,8 +158,8 @@ public final class BackgroundOtlpExporter implements AutoCloseable {
         long began = nanos(clock.instant());
         return SdkMeterProvider.builder()
                 .setResource(resource)
-                .registerMetricReader(PeriodicMetricReader.builder(
-                                new MonitoredMetricExporter(to, new ExportFailureReporter(events, "metrics")))
+                .registerMetricReader(PeriodicMetricReader.builder(new MonitoredMetricExporter(
+                                to, new ExportFailureReporter(new Faults(events), "metrics")))
                         .setInterval(interval)
                         .build())
                 .registerMetricProducer(of -> collect(

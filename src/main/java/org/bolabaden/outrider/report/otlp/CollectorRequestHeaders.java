@@ -6,7 +6,8 @@ import java.util.HashMap;
 import java.util.Map;
 import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.events.EventSink;
-import org.bolabaden.outrider.support.events.TrackedFault;
+import org.bolabaden.outrider.support.events.Fault;
+import org.bolabaden.outrider.support.events.Faults;
 import org.bolabaden.outrider.support.observe.KnownSecretsRedactor;
 import org.bolabaden.outrider.support.secret.SecretFile;
 
@@ -18,12 +19,12 @@ final class CollectorRequestHeaders {
     private static final int MAX_BYTES = 65_536;
 
     private final Path file;
-    private final TrackedFault unreadable;
+    private final Faults unreadable;
 
     /** Uses a file that has one {@code Name: value} per line. */
     CollectorRequestHeaders(Path file, EventSink events) {
         this.file = file;
-        this.unreadable = new TrackedFault(events);
+        this.unreadable = new Faults(events);
     }
 
     /** Returns the headers. If the file cannot be read, that is reported once and no header is returned. */
@@ -41,9 +42,11 @@ final class CollectorRequestHeaders {
                             line.substring(colon + 1).strip());
                 }
             }
-            unreadable.ends();
+            unreadable.clear();
         } catch (IOException fault) {
-            unreadable.begins(() -> Event.warn("otlp_failed").reason("otlp.headers_file: " + fault.getMessage()));
+            unreadable.set(Fault.of(Event.warn("otlp_failed")
+                    .about("otlp.headers_file")
+                    .reason("otlp.headers_file: " + fault.getMessage())));
         }
         return headers;
     }

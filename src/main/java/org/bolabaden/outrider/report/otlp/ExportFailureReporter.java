@@ -4,42 +4,26 @@ import io.opentelemetry.sdk.common.CompletableResultCode;
 import java.util.Objects;
 import java.util.Optional;
 import org.bolabaden.outrider.support.events.Event;
-import org.bolabaden.outrider.support.events.EventSink;
-import org.bolabaden.outrider.support.events.TrackedFault;
+import org.bolabaden.outrider.support.events.Fault;
+import org.bolabaden.outrider.support.events.Faults;
 
-/** Emits one event when an OTLP signal cannot be delivered, and another when delivery works again. */
-final class ExportFailureReporter {
-    private final String signal;
-    private final TrackedFault fault;
-
-    /**
-     * Creates the reporter for one signal.
-     *
-     * @param signal the signal's name in messages, such as "metrics"
-     */
-    ExportFailureReporter(EventSink events, String signal) {
-        this.signal = signal;
-        this.fault = new TrackedFault(events);
-    }
+/** Keeps the fault that an OTLP signal, such as "metrics", cannot be delivered. */
+record ExportFailureReporter(Faults faults, String signal) {
 
     /** Reports the result of a delivery once it completes. */
     CompletableResultCode watch(CompletableResultCode delivery) {
-        return delivery.whenComplete(() -> {
-            if (delivery.isSuccess()) {
-                fault.ends(() -> Event.info("otlp_recovered").reason(signal + " are delivered again"));
-            } else {
-                fault.begins(() -> Event.warn("otlp_failed")
-                        .reason(signal + " cannot be delivered: " + why(delivery)
-                                + "; check otlp.endpoint and headers_file,"
-                                + " and that the receiver accepts all of otlp.signals"));
-            }
-        });
+        return delivery.whenComplete(() -> faults.set(
+                Optional.of(delivery).filter(done -> !done.isSuccess()).map(this::fault)));
     }
 
-    private static String why(CompletableResultCode delivery) {
-        return Optional.ofNullable(delivery.getFailureThrowable())
+    private Fault fault(CompletableResultCode delivery) {
+        String why = Optional.ofNullable(delivery.getFailureThrowable())
                 .map(failure -> Objects.requireNonNullElse(
                         failure.getMessage(), failure.getClass().getSimpleName()))
                 .orElse("the receiver rejects them");
+        return Fault.of(Event.warn("otlp_failed")
+                .about(signal)
+                .reason(signal + " cannot be delivered: " + why
+                        + "; check otlp.endpoint and headers_file, and that the receiver accepts all of otlp.signals"));
     }
 }

@@ -58,19 +58,18 @@ final class CheckFailureGrouper {
     }
 
     private static Cause cause(OverviewPhrases phrases, Place place, List<OfBackend> backends, List<String> down) {
-        return new Cause(
-                CauseKind.CHECK,
-                subject(place.node(), place.fault()),
-                down.isEmpty() ? Condition.TROUBLE : Condition.DOWN,
-                place.fault().title(phrases.node(place.node())),
-                phrases.outage(down),
-                backends.getFirst().name() + ": " + backends.getFirst().why(),
-                place.fault().remedy(),
-                backends.stream()
+        return Cause.of(
+                        CauseKind.CHECK,
+                        subject(place.node(), place.fault()),
+                        place.fault().title(phrases.node(place.node())),
+                        backends.getFirst().name() + ": " + backends.getFirst().why(),
+                        place.fault().remedy())
+                .takingDown(down)
+                .effect(phrases.outage(down))
+                .aboutNode(place.node())
+                .began(backends.stream()
                         .map(OfBackend::since)
                         .min(Comparator.naturalOrder())
-                        .orElseThrow(),
-                Cause.About.ofNode(place.node()),
-                down);
+                        .orElseThrow());
     }
 }

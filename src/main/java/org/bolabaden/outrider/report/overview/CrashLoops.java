@@ -68,7 +68,9 @@ public final class CrashLoops {
 
         Cause cause(String service) {
             return Cause.ofService(
-                    CauseKind.CRASH_LOOP, service, service + " keeps going down", last.why(), last.next(), began);
+                            CauseKind.CRASH_LOOP, service, service + " keeps going down", last.why(), last.next())
+                    .marked(last.marks())
+                    .began(began);
         }
     }
 

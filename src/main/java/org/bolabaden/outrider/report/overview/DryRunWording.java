@@ -27,41 +27,19 @@ public final class DryRunWording {
     static Cause of(Cause cause) {
         return switch (cause.kind()) {
             case OUTLIER ->
-                reworded(
-                        cause,
+                cause.worded(
                         cause.title(),
                         "in this dry run it keeps its traffic",
+                        cause.why(),
                         "Look at that backend's log, at what it depends on, and at the network to it."
                                 + " 'outrider observed' says what Outrider would have done.");
-            case DRAIN ->
-                reworded(
-                        cause,
-                        cause.title()
-                                .replace(" is drained and stopped", " is stopped and would be drained")
-                                .replace(" is drained", " would be drained"),
-                        cause.effect(),
-                        cause.next());
             case PANIC ->
-                reworded(
-                        cause,
+                cause.worded(
                         cause.subject() + " would be in panic mode",
                         "Outrider would take none of its backends out",
+                        cause.why(),
                         cause.next());
             default -> cause;
         };
-    }
-
-    private static Cause reworded(Cause cause, String title, String effect, String remedy) {
-        return new Cause(
-                cause.kind(),
-                cause.subject(),
-                cause.condition(),
-                title,
-                effect,
-                cause.why(),
-                remedy,
-                cause.since(),
-                cause.about(),
-                cause.down());
     }
 }

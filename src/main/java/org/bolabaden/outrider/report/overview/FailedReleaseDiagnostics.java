@@ -29,7 +29,7 @@ public final class FailedReleaseDiagnostics {
     }
 
     private static FailedRelease release(Drain drain) {
-        return FailedRelease.of(drain.reason()).orElseThrow();
+        return drain.purpose().failedRelease().orElseThrow();
     }
 
     private static Cause cause(String subject, List<Drain> closed) {
@@ -43,9 +43,10 @@ public final class FailedReleaseDiagnostics {
                         "",
                         "On " + first.by()
                                 + ", undo your change and run 'docker compose up -d'. The site opens when its container serves.",
-                        first.since(),
                         sites)
-                .worded("clients get the maintenance page", release(first).fault());
+                .began(first.since())
+                .effect("clients get the maintenance page")
+                .why(release(first).fault());
     }
 
     /** Returns the test that leaves out what a failed release among these causes explains. */

@@ -13,7 +13,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainTarget;
-import org.bolabaden.outrider.health.drain.FailedRelease;
 import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
 import org.bolabaden.outrider.report.overview.OverviewInput.Contact;
 import org.bolabaden.outrider.report.overview.OverviewInput.OfBackend;
@@ -181,32 +180,32 @@ final class NodeFaultDiagnoser {
         boolean silent = node.contact() != Contact.ANSWERS && own.stream().allMatch(OfBackend::silent);
         boolean host = isGone(node, own);
         List<String> services = diagnoser.withDependents(down.getOrDefault(node.name(), Set.of()));
-        return new Cause(
-                CauseKind.NODE,
-                node.name(),
-                services.isEmpty() ? Condition.TROUBLE : Condition.DOWN,
-                host ? name + " does not answer" : "all backends on " + name + " are down",
-                phrases.outage(services),
-                silent
-                        ? "connections to it time out or find no route"
-                        : own.getFirst().name() + ": " + own.getFirst().why(),
-                withDns(
-                        node,
+        return Cause.of(
+                        CauseKind.NODE,
+                        node.name(),
+                        host ? name + " does not answer" : "all backends on " + name + " are down",
                         silent
-                                ? "Look at that host's power and network. If the downtime is planned: 'outrider drain "
-                                        + name
-                                        + "'."
-                                        + (services.isEmpty()
-                                                ? ""
-                                                : " If a site defined by labels is gone for good: 'outrider"
-                                                        + " forget NAME'.")
-                                : "Look at Docker on " + name + ": 'docker ps -a'."),
-                own.stream()
+                                ? "connections to it time out or find no route"
+                                : own.getFirst().name() + ": " + own.getFirst().why(),
+                        withDns(
+                                node,
+                                silent
+                                        ? "Look at that host's power and network. If the downtime is planned: 'outrider drain "
+                                                + name
+                                                + "'."
+                                                + (services.isEmpty()
+                                                        ? ""
+                                                        : " If a site defined by labels is gone for good: 'outrider"
+                                                                + " forget NAME'.")
+                                        : "Look at Docker on " + name + ": 'docker ps -a'."))
+                .takingDown(services)
+                .effect(phrases.outage(services))
+                .recovery(host ? "" : "all backends on " + name + " are back")
+                .aboutNode(node.name())
+                .began(own.stream()
                         .map(OfBackend::since)
                         .max(Comparator.naturalOrder())
-                        .orElseThrow(),
-                Cause.About.ofNode(node.name()),
-                services);
+                        .orElseThrow());
     }
 
     private static String withDns(OfNode node, String remedy) {
@@ -220,22 +219,21 @@ final class NodeFaultDiagnoser {
                         node.equals(input.self()) && service.deadProxy().equals(Optional.of(proxy)))
                 .map(OfService::name)
                 .toList();
-        return new Cause(
-                CauseKind.PROXY,
-                node.name() + "/" + proxy,
-                Condition.DOWN,
-                proxy + " on " + name + " is down",
-                "its clients get nothing",
-                why,
-                withDns(
-                        node,
-                        "Start " + proxy + " on " + name + ". If it is already running, correct "
-                                + (proxy.equals(OverviewInput.HAPROXY)
-                                        ? "haproxy.socket in watcher.yaml there. HAProxy needs 'stats socket ADDRESS mode 660 level admin' for that address."
-                                        : "traefik.api in watcher.yaml there.")),
-                input.now(),
-                Cause.About.ofNode(node.name()),
-                services);
+        return Cause.of(
+                        CauseKind.PROXY,
+                        node.name() + "/" + proxy,
+                        proxy + " on " + name + " is down",
+                        why,
+                        withDns(
+                                node,
+                                "Start " + proxy + " on " + name + ". If it is already running, correct "
+                                        + (proxy.equals(OverviewInput.HAPROXY)
+                                                ? "haproxy.socket in watcher.yaml there. HAProxy needs 'stats socket ADDRESS mode 660 level admin' for that address."
+                                                : "traefik.api in watcher.yaml there.")))
+                .as(Condition.DOWN, services)
+                .effect("its clients get nothing")
+                .recovery(proxy + " on " + name + " is back")
+                .aboutNode(node.name());
     }
 
     private static boolean isDownBySlowness(OfBackend backend) {
@@ -244,48 +242,32 @@ final class NodeFaultDiagnoser {
 
     /** Returns the cause for a slow Traefik that has taken no backend out. It has the key of the one that has. */
     private Cause slow(OfNode node) {
-        return new Cause(
-                CauseKind.CHECK,
-                CheckFailureGrouper.subject(node.name(), NonBackendCheckFailure.SLOW_TRAEFIK),
-                Condition.TROUBLE,
-                NonBackendCheckFailure.SLOW_TRAEFIK.title(phrases.node(node.name())),
-                "its clients wait",
-                "it is repeatedly slow to answer new connections, so Outrider probes it less often",
-                NonBackendCheckFailure.SLOW_TRAEFIK.remedy(),
-                input.now(),
-                Cause.About.ofNode(node.name()),
-                List.of());
+        return Cause.of(
+                        CauseKind.CHECK,
+                        CheckFailureGrouper.subject(node.name(), NonBackendCheckFailure.SLOW_TRAEFIK),
+                        NonBackendCheckFailure.SLOW_TRAEFIK.title(phrases.node(node.name())),
+                        "it is repeatedly slow to answer new connections, so Outrider probes it less often",
+                        NonBackendCheckFailure.SLOW_TRAEFIK.remedy())
+                .effect("its clients wait")
+                .aboutNode(node.name());
     }
 
     private Cause silent(OfNode node) {
         String name = phrases.node(node.name());
-        if (node.why().contains(OverviewInput.OTHER_NAME)) {
-            return new Cause(
-                    CauseKind.SIDECAR,
-                    node.name(),
-                    Condition.TROUBLE,
-                    "the machine at " + name + "'s address has another node's name",
-                    "two machines may have the same name",
-                    node.why(),
-                    "Correct 'node:' in watcher.yaml there, or the address that this node has for " + name + ".",
-                    node.since(),
-                    Cause.About.ofNode(node.name()),
-                    List.of());
-        }
-        return new Cause(
-                CauseKind.SIDECAR,
-                node.name(),
-                Condition.TROUBLE,
-                "Outrider on " + name + " does not answer",
-                "its proxies may get no updates",
-                node.why(),
-                withDns(
-                        node,
-                        "If that host is up and reachable, start Outrider there, or allow this node to connect to"
-                                + " its api.listen address."),
-                node.since(),
-                Cause.About.ofNode(node.name()),
-                List.of());
+
+        return Cause.of(
+                        CauseKind.SIDECAR,
+                        node.name(),
+                        "Outrider on " + name + " does not answer",
+                        node.why(),
+                        withDns(
+                                node,
+                                "If that host is up and reachable, start Outrider there, or allow this node to connect to"
+                                        + " its api.listen address."))
+                .recovery("Outrider on " + name + " answers again")
+                .effect("its proxies may get no updates")
+                .aboutNode(node.name())
+                .began(node.since());
     }
 
     /** The node's own containers are reached at that address too, so its loss explains their failures. */
@@ -296,34 +278,31 @@ final class NodeFaultDiagnoser {
                 .map(node -> phrases.node(node.name()))
                 .toList();
         List<String> services = diagnoser.withDependents(down.getOrDefault(self, Set.of()));
-        return new Cause(
-                lost.kind(),
-                lost.subject(),
-                lost.condition(),
-                phrases.node(self)
-                        + lost.title().substring(lost.subject().length())
-                        + (unreached.isEmpty() ? "" : ", and cannot reach " + NameListFormatter.of(unreached)),
-                services.isEmpty() ? "" : "other nodes cannot serve " + NameListFormatter.of(services),
-                lost.why(),
-                lost.next(),
-                lost.since(),
-                lost.about(),
-                services);
+        return Cause.of(
+                        lost.kind(),
+                        lost.subject(),
+                        lost.title().replace(self, phrases.node(self))
+                                + (unreached.isEmpty() ? "" : ", and cannot reach " + NameListFormatter.of(unreached)),
+                        lost.why(),
+                        lost.next())
+                .as(lost.condition(), services)
+                .effect(services.isEmpty() ? "" : "other nodes cannot serve " + NameListFormatter.of(services))
+                .about(lost.about())
+                .began(lost.since());
     }
 
     private Cause isolated(SuspectedPartition cut) {
         String self = input.self().name();
-        return new Cause(
-                CauseKind.ISOLATION,
-                self,
-                Condition.DOWN,
-                "this node seems isolated by a network partition",
-                "the other nodes' state is unknown",
-                cut.reason(),
-                "Check this node's network, and run 'outrider status' on another node.",
-                cut.since(),
-                Cause.About.ofNode(self),
-                List.of());
+        return Cause.of(
+                        CauseKind.ISOLATION,
+                        self,
+                        "this node seems isolated by a network partition",
+                        cut.reason(),
+                        "Check this node's network, and run 'outrider status' on another node.")
+                .as(Condition.DOWN)
+                .effect("the other nodes' state is unknown")
+                .aboutNode(self)
+                .began(cut.since());
     }
 
     private Cause drained(Drain drain) {
@@ -339,21 +318,22 @@ final class NodeFaultDiagnoser {
         boolean stopped = !there.isEmpty() && there.stream().allMatch(OfBackend::isDown);
         boolean silent = input.nodes().stream()
                 .anyMatch(node -> about.node().equals(Optional.of(node.name())) && node.contact() == Contact.SILENT);
-        boolean broken = FailedRelease.of(drain.reason()).isPresent();
-        return new Cause(
-                CauseKind.DRAIN,
-                target + " by " + drain.by(),
-                broken ? Condition.TROUBLE : Condition.PLANNED,
-                name + " is drained" + (stopped ? " and stopped" : silent ? " and does not answer" : ""),
-                drain.reason().orElse(""),
-                "",
-                broken
-                        ? "On " + drain.by()
-                                + ", undo your change and repeat the redeploy. To send it clients anyway, type 'outrider undrain "
-                                + name + "'."
-                        : "'outrider undrain " + name + "' ends the drain.",
-                drain.since(),
-                about,
-                List.of());
+        boolean broken = drain.purpose().failedRelease().isPresent();
+        return Cause.of(
+                        CauseKind.DRAIN,
+                        target + " by " + drain.by(),
+                        name + (DryRunWording.appliesTo(input.noted()) ? " would be" : " is") + " drained"
+                                + (stopped ? " and stopped" : silent ? " and does not answer" : ""),
+                        "",
+                        broken
+                                ? "On " + drain.by()
+                                        + ", undo your change and repeat the redeploy. To send it clients anyway, type 'outrider undrain "
+                                        + name + "'."
+                                : "Run 'outrider undrain " + name + "' to end the drain.")
+                .as(broken ? Condition.TROUBLE : Condition.PLANNED)
+                .effect(drain.reason().orElse(""))
+                .about(about)
+                .marked(drain.purpose().redeploy() ? Set.of(Cause.Mark.REDEPLOY) : Set.of())
+                .began(drain.since());
     }
 }

@@ -27,17 +27,9 @@ public final class NotReadyDiagnostics {
 
     /** Returns the cause for a part of this node whose check has not ended yet. */
     public static Cause waiting(String subject, String title, String why, Instant since) {
-        return new Cause(
-                CauseKind.NOT_READY,
-                subject,
-                Condition.UNKNOWN,
-                title,
-                "",
-                why,
-                "Wait for the check to finish.",
-                since,
-                Cause.About.CONFIGURATION,
-                List.of());
+        return Cause.of(CauseKind.NOT_READY, subject, title, why, "Wait for the check to finish.")
+                .as(Condition.UNKNOWN)
+                .began(since);
     }
 
     /** Returns a cause for each dead proxy of this node while the node is drained or in a maintenance window. */
@@ -48,17 +40,14 @@ public final class NotReadyDiagnostics {
         }
         return new TreeMap<>(self.deadProxies())
                 .entrySet().stream()
-                        .map(dead -> new Cause(
-                                CauseKind.NOT_READY,
-                                self.name() + "/" + dead.getKey(),
-                                Condition.PLANNED,
-                                dead.getKey() + " on " + phrases.node(self.name()) + " is stopped",
-                                "",
-                                dead.getValue(),
-                                "Start " + dead.getKey() + " before the drain or the maintenance window ends.",
-                                input.now(),
-                                Cause.About.ofNode(self.name()),
-                                List.of()))
+                        .map(dead -> Cause.of(
+                                        CauseKind.NOT_READY,
+                                        self.name() + "/" + dead.getKey(),
+                                        dead.getKey() + " on " + phrases.node(self.name()) + " is stopped",
+                                        dead.getValue(),
+                                        "Start " + dead.getKey() + " before the drain or the maintenance window ends.")
+                                .as(Condition.PLANNED)
+                                .aboutNode(self.name()))
                         .toList();
     }
 
@@ -90,18 +79,16 @@ public final class NotReadyDiagnostics {
         String why = condition == Condition.PLANNED
                 ? "the backends are drained or in a maintenance window"
                 : "this node does not know yet whether the backends are healthy";
-        return new Cause(
-                CauseKind.NOT_READY,
-                "services " + condition.word(),
-                condition,
-                "no backend takes new sessions for " + phrases.services(services),
-                "",
-                named + ": " + why,
-                "'outrider explain " + services.getFirst() + "' says more.",
-                input.now(),
-                services.size() == 1
-                        ? Cause.About.ofService(services.getFirst())
-                        : Cause.About.ofNode(input.self().name()),
-                List.of());
+        return Cause.of(
+                        CauseKind.NOT_READY,
+                        "services " + condition.word(),
+                        "no backend takes new sessions for " + phrases.services(services),
+                        named + ": " + why,
+                        "Run 'outrider explain " + services.getFirst() + "'.")
+                .as(condition)
+                .about(
+                        services.size() == 1
+                                ? Cause.About.ofService(services.getFirst())
+                                : Cause.About.ofNode(input.self().name()));
     }
 }

@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.report.overview;
 
-import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
@@ -37,7 +36,7 @@ record NotYetVerifiedSitesText(List<PathObservation> lacking, OverviewPhrases ph
     }
 
     /** Returns one note for all names that the same line would verify. */
-    List<Cause> notes(Predicate<String> withoutFault, Instant now) {
+    List<Cause> notes(Predicate<String> withoutFault) {
         return lacking.stream()
                 .filter(observation ->
                         observation.result() == Result.UNVERIFIED && withoutFault.test(observation.name()))
@@ -45,24 +44,16 @@ record NotYetVerifiedSitesText(List<PathObservation> lacking, OverviewPhrases ph
                 .values()
                 .stream()
                 .limit(MAX_NOTES)
-                .map(alike -> note(alike, now))
+                .map(alike -> note(alike))
                 .toList();
     }
 
-    private Cause note(List<PathObservation> alike, Instant now) {
+    private Cause note(List<PathObservation> alike) {
         PathObservation first = alike.getFirst();
         List<String> names = alike.stream().map(PathObservation::name).toList();
         String named = names.size() == 1 || names.size() > MAX_NAMED ? "" : String.join(", ", names);
-        return new Cause(
-                CauseKind.UNVERIFIED,
-                first.name(),
-                Condition.WELL,
-                notVerified(names),
-                named,
-                first.account(),
-                first.remedy(),
-                now,
-                Cause.About.CONFIGURATION,
-                List.of());
+        return Cause.of(CauseKind.UNVERIFIED, first.name(), notVerified(names), first.account(), first.remedy())
+                .as(Condition.WELL)
+                .effect(named);
     }
 }

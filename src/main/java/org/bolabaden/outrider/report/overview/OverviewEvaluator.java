@@ -93,7 +93,8 @@ final class OverviewEvaluator {
                                         causes.stream(),
                                         NotReadyDiagnostics.ofServices(input, phrases, conditions, causes).stream())
                                 .sorted(WORST_FIRST),
-                        unverified.notes(name -> conditions.get(name) != Condition.TROUBLE, input.now()).stream())
+                        unverified.notes(name -> conditions.get(name) != Condition.TROUBLE).stream())
+                .map(cause -> cause.began(input.now()))
                 .toList();
         Overview overview = new Overview(
                 top.condition(),
@@ -149,8 +150,7 @@ final class OverviewEvaluator {
                                 name,
                                 checked.getOrDefault(name, unchecked),
                                 byName.getOrDefault(name, List.of()),
-                                evidence,
-                                input.now())));
+                                evidence)));
     }
 
     /** A host without a service is listed only while it is out. */
@@ -197,7 +197,7 @@ final class OverviewEvaluator {
             return cause;
         }
         String path = observation.result().fails() ? observation.account() : observation.passes();
-        return cause.worded(cause.effect(), cause.why().isEmpty() ? path : cause.why() + ". " + path);
+        return cause.marked(observation.marks()).why(cause.why().isEmpty() ? path : cause.why() + ". " + path);
     }
 
     /** The observation lags some seconds behind the plan, and would still name a primary that has died. */

@@ -34,9 +34,6 @@ public record OverviewInput(
 
     public static final String TRAEFIK = "Traefik";
 
-    /** The words that a peer's fault message contains if an Outrider with another name answers at its address. */
-    public static final String OTHER_NAME = "it is the sidecar of ";
-
     /** Whether a node's Outrider answers. */
     public enum Contact {
         ANSWERS,

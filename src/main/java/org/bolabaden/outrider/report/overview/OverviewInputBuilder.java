@@ -31,7 +31,7 @@ final class OverviewInputBuilder {
         List<Cause> noted = Stream.concat(state.failures().stream(), state.diagnosed().causes().stream())
                 .filter(cause -> !isAvertedByHaproxy(cause))
                 .filter(cause -> !SentinelFaultDeduplicator.includes(cause, services, state.now()))
-                .map(this::withLostWrites)
+                .map(cause -> withLostWrites(cause).began(state.now()))
                 .toList();
         return new OverviewInput(
                 state.now(),
@@ -126,13 +126,7 @@ final class OverviewInputBuilder {
                 .toList();
         return split.isEmpty()
                 ? cause
-                : Cause.ofOutage(
-                        cause.kind(),
-                        cause.subject(),
-                        cause.title(),
-                        cause.why() + ". Clients reach servers that are not the primary",
-                        cause.next(),
-                        cause.since(),
-                        split);
+                : cause.why(cause.why() + ". Clients reach servers that are not the primary")
+                        .asOutageOf(split);
     }
 }

@@ -1,8 +1,8 @@
 package org.bolabaden.outrider.report.overview;
 
 import java.time.Duration;
-import java.util.List;
-import java.util.stream.Stream;
+import java.util.Set;
+import org.bolabaden.outrider.support.events.Cause;
 import org.bolabaden.outrider.support.events.RequestPathStep;
 
 /**
@@ -26,7 +26,8 @@ public record PathObservation(
         String remedy,
         String passes,
         String curl,
-        boolean metByClients) {
+        boolean metByClients,
+        Set<Cause.Mark> marks) {
 
     /** The kind of the faults that a failed request makes. */
     public static final String KIND = "visit";
@@ -36,8 +37,6 @@ public record PathObservation(
      * cause.
      */
     public static final Duration CONFIRMATION = Duration.ofSeconds(5);
-
-    private static final String MIDDLEWARE = "its middleware ";
 
     /** What the evidence shows, from the worst to the best. */
     public enum Result {
@@ -64,35 +63,10 @@ public record PathObservation(
         }
     }
 
-    /** Words a response. A peer's report has only these words, and no status. */
-    public static String answeredWith(int status) {
-        return "is answered with " + status;
-    }
-
-    /**
-     * Returns true if the words tell of an error that a running application gives. Many answer 404 while they start.
-     */
-    public static boolean tellsOfOwnError(String words) {
-        return Stream.of(400, 500).map(PathObservation::answeredWith).anyMatch(words::contains);
-    }
-
-    /**
-     * Words the failure of a site's middlewares, which are all that lies between a failing request and a container that
-     * answers.
-     */
-    public static String ofMiddlewares(List<String> names) {
-        return MIDDLEWARE + String.join(" or ", names) + " fails";
-    }
-
-    /** Returns true if the words tell of such a failure. */
-    public static boolean blamesMiddleware(String words) {
-        return words.contains(MIDDLEWARE);
-    }
-
     /** Creates evidence that has no response to show. */
     public PathObservation(
             String name, String host, Result result, RequestPathStep step, String seen, String remedy, String passes) {
-        this(name, host, result, step, seen, remedy, passes, "", false);
+        this(name, host, result, step, seen, remedy, passes, "", false, Set.of());
     }
 
     /** Returns evidence about the proxy's part of the request path, which needs no remedy. */
@@ -102,17 +76,21 @@ public record PathObservation(
 
     /** Returns other evidence for the same request path. */
     public PathObservation with(Result other, RequestPathStep at, String words, String remedy) {
-        return new PathObservation(name, host, other, at, words, remedy, passes, curl, metByClients);
+        return new PathObservation(name, host, other, at, words, remedy, passes, curl, metByClients, marks);
     }
 
     /** Returns this evidence with the command that shows the response's text. */
     public PathObservation shownBy(String command) {
-        return new PathObservation(name, host, result, step, seen, remedy, passes, command, metByClients);
+        return new PathObservation(name, host, result, step, seen, remedy, passes, command, metByClients, marks);
     }
 
     /** Returns this evidence as of a failure that clients have met. */
     public PathObservation met() {
-        return new PathObservation(name, host, result, step, seen, remedy, passes, curl, true);
+        return new PathObservation(name, host, result, step, seen, remedy, passes, curl, true, marks);
+    }
+
+    public PathObservation marked(Set<Cause.Mark> all) {
+        return new PathObservation(name, host, result, step, seen, remedy, passes, curl, metByClients, all);
     }
 
     /** Returns what was seen, and what lies on the request path. */

@@ -3,7 +3,6 @@ package org.bolabaden.outrider.report.overview;
 import java.util.List;
 import org.bolabaden.outrider.support.events.Cause;
 import org.bolabaden.outrider.support.events.CauseKind;
-import org.bolabaden.outrider.support.events.Condition;
 
 /** Says that the link to a living node is missing, and what follows for clients. */
 final class PeerLinkDiagnostics {
@@ -19,17 +18,16 @@ final class PeerLinkDiagnostics {
         String served = link.requests()
                 ? "requests for its containers are relayed through " + via
                 : "its status reports are relayed through " + via;
-        return new Cause(
-                CauseKind.LINK,
-                node.name(),
-                down.isEmpty() ? Condition.TROUBLE : Condition.DOWN,
-                "no direct link to " + name,
-                down.isEmpty() ? served : phrases.outage(down),
-                via + " can reach " + name + ", but this node cannot"
-                        + (node.why().isEmpty() ? "" : ": " + node.why()),
-                "Check the private network and the firewalls between the two nodes. With WireGuard: 'wg show'.",
-                node.since(),
-                Cause.About.ofNode(node.name()),
-                down);
+        return Cause.of(
+                        CauseKind.LINK,
+                        node.name(),
+                        "no direct link to " + name,
+                        via + " can reach " + name + ", but this node cannot"
+                                + (node.why().isEmpty() ? "" : ": " + node.why()),
+                        "Check the private network and the firewalls between the two nodes. With WireGuard: 'wg show'.")
+                .takingDown(down)
+                .effect(down.isEmpty() ? served : phrases.outage(down))
+                .aboutNode(node.name())
+                .began(node.since());
     }
 }

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.health.drain.DrainRequest;
 import org.bolabaden.outrider.support.events.Cause;
 import org.bolabaden.outrider.support.events.CauseKind;
 import org.bolabaden.outrider.support.events.Condition;
@@ -24,9 +23,6 @@ public record RedeployAlertSuppression(Set<String> containers, Set<String> updat
 
     /** Docker waits ten seconds for a container to stop, and a large application needs a minute or more to start. */
     public static final Duration MAX_UPDATE = Duration.ofMinutes(2);
-
-    /** The effect of an update under a hold, in which no client fails. */
-    public static final String REQUESTS_WAIT = "its requests wait";
 
     private static final Set<CauseKind> OF_ONE_COPY = Set.of(CauseKind.BACKEND, CauseKind.OUTLIER);
 
@@ -48,7 +44,7 @@ public record RedeployAlertSuppression(Set<String> containers, Set<String> updat
     private static boolean isOfAnUpdate(Cause cause, OverviewInput input, Set<String> updating) {
         return switch (cause.kind()) {
             case UPDATING -> true;
-            case DRAIN -> cause.effect().equals(DrainRequest.REDEPLOY);
+            case DRAIN -> cause.marks().contains(Cause.Mark.REDEPLOY);
             case NODE -> hasOnlyLostCopies(cause.subject(), input, updating);
             case NAME ->
                 input.names().stream()

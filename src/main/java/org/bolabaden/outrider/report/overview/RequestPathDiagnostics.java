@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.report.overview;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -130,9 +129,7 @@ final class RequestPathDiagnostics {
                 group.down.addAll(down(name, blamed.contains(name), diagnoser));
             }
         }
-        return groups.values().stream()
-                .map(group -> group.cause(diagnoser, input.now()))
-                .toList();
+        return groups.values().stream().map(group -> group.cause(diagnoser)).toList();
     }
 
     /** Returns the services that are down because of the fault, or the name itself if it has none. */
@@ -168,22 +165,19 @@ final class RequestPathDiagnostics {
             this.node = node;
         }
 
-        Cause cause(ServiceFaultDiagnoser diagnoser, Instant now) {
+        Cause cause(ServiceFaultDiagnoser diagnoser) {
             List<String> all = List.copyOf(hosts);
             String named = all.stream().limit(MAX_NAMED).collect(Collectors.joining(", "))
                     + (all.size() > MAX_NAMED ? " and " + (all.size() - MAX_NAMED) + " more" : "");
             boolean atThisEdge = fault.step() == RequestPathStep.CERTIFICATE || fault.step() == RequestPathStep.ROUTER;
-            return new Cause(
-                    atThisEdge ? CauseKind.FRONT_DOOR : CauseKind.NAME,
-                    subject(fault),
-                    down.isEmpty() ? Condition.TROUBLE : Condition.DOWN,
-                    fault.titleFor(all),
-                    "",
-                    all.size() == 1 ? fault.why() : named + ": " + fault.why(),
-                    fault.next(),
-                    now,
-                    about(),
-                    diagnoser.withDependents(down));
+            return Cause.of(
+                            atThisEdge ? CauseKind.FRONT_DOOR : CauseKind.NAME,
+                            subject(fault),
+                            fault.titleFor(all),
+                            all.size() == 1 ? fault.why() : named + ": " + fault.why(),
+                            fault.next())
+                    .as(down.isEmpty() ? Condition.TROUBLE : Condition.DOWN, diagnoser.withDependents(down))
+                    .about(about());
         }
 
         private Cause.About about() {

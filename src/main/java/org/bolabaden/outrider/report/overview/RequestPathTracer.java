@@ -1,7 +1,9 @@
 package org.bolabaden.outrider.report.overview;
 
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Service;
@@ -18,6 +20,9 @@ import org.bolabaden.outrider.support.names.HostName;
 public final class RequestPathTracer {
 
     private static final String NOT_REACHED = "no request gets this far";
+
+    private static final Set<CauseKind> MADE_OF_FAULTS =
+            EnumSet.of(CauseKind.NAME, CauseKind.FRONT_DOOR, CauseKind.SERVICE, CauseKind.UPDATING);
 
     private final NodeState state;
     private final Optional<PathObservation> way;
@@ -140,8 +145,7 @@ public final class RequestPathTracer {
                                 && cause.subject()
                                         .equals(destination.service().name().value())))
                 .findFirst()
-                .filter(cause -> faults.stream()
-                        .noneMatch(fault -> cause.next().endsWith(fault.fault().next()))));
+                .filter(cause -> faults.isEmpty() || !MADE_OF_FAULTS.contains(cause.kind())));
     }
 
     private RequestPathStep stepOf(Cause cause) {

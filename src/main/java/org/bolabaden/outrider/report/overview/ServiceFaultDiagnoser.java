@@ -133,21 +133,21 @@ final class ServiceFaultDiagnoser {
                 ? "no node runs a container for it"
                 : dead ? common.orElse("no healthy backend") : "no backend takes new sessions";
         String remedy = common.isPresent() ? "Read the application's log. " : "Look at its backends and their logs. ";
-        return new Cause(
-                CauseKind.SERVICE,
-                service.name(),
-                Condition.DOWN,
-                service.name() + " is down",
-                effect + (others.isEmpty() ? "" : ", which also affects " + phrases.services(others)),
-                all.stream().limit(MAX_NAMED).map(this::why).collect(Collectors.joining("; ")),
-                all.stream()
-                        .flatMap(backend -> pathDiagnostics.ofContainer(backend).stream())
-                        .map(RequestPathStepFault::next)
-                        .findFirst()
-                        .orElse((dead ? remedy : "") + "'outrider explain " + service.name() + "' says more."),
-                dead ? lastChange(all) : input.now(),
-                Cause.About.ofService(service.name()),
-                down);
+        return Cause.ofService(
+                        CauseKind.SERVICE,
+                        service.name(),
+                        service.name() + " is down",
+                        all.stream().limit(MAX_NAMED).map(this::why).collect(Collectors.joining("; ")),
+                        all.stream()
+                                .flatMap(backend -> pathDiagnostics.ofContainer(backend).stream())
+                                .map(RequestPathStepFault::next)
+                                .findFirst()
+                                .orElse((dead ? remedy : "") + "Run 'outrider explain " + service.name()
+                                        + "' for more."))
+                .as(Condition.DOWN, down)
+                .marked(marks(all))
+                .effect(effect + (others.isEmpty() ? "" : ", which also affects " + phrases.services(others)))
+                .began(dead ? lastChange(all) : input.now());
     }
 
     private static Optional<String> commonResponse(List<OfBackend> backends) {
@@ -157,6 +157,14 @@ final class ServiceFaultDiagnoser {
                 ? Optional.of((backends.size() == 1 ? "its backend answers " : "all its backends answer ")
                         + responses.getFirst().getAsInt())
                 : Optional.empty();
+    }
+
+    private Set<Cause.Mark> marks(List<OfBackend> backends) {
+        return backends.stream()
+                        .anyMatch(
+                                backend -> pathDiagnostics.ofContainer(backend).isPresent())
+                ? Set.of(Cause.Mark.OWNERS_REMEDY)
+                : Set.of();
     }
 
     private String why(OfBackend backend) {
@@ -187,42 +195,36 @@ final class ServiceFaultDiagnoser {
     }
 
     private Cause panic(OfService service, String why) {
-        return new Cause(
-                CauseKind.PANIC,
-                service.name(),
-                Condition.TROUBLE,
-                service.name() + " is in panic mode",
-                "backends that are down get requests too",
-                why,
-                "Bring its backends back, or correct its health check.",
-                input.now(),
-                Cause.About.ofService(service.name()),
-                List.of());
+        return Cause.ofService(
+                        CauseKind.PANIC,
+                        service.name(),
+                        service.name() + " is in panic mode",
+                        why,
+                        "Bring its backends back, or correct its health check.")
+                .effect("backends that are down get requests too");
     }
 
     private Cause ofBackend(OfService service, OfBackend backend) {
-        return new Cause(
-                CauseKind.BACKEND,
-                service.name() + "/" + backend.name(),
-                Condition.TROUBLE,
-                backend.server()
-                                .map(server -> "server " + server)
-                                .orElseGet(
-                                        () -> "a backend of " + service.name() + " on " + phrases.node(backend.node()))
-                        + (backend.isDown() ? " is down" : " is flapping"),
-                "",
-                why(backend),
-                pathDiagnostics
-                        .ofContainer(backend)
-                        .map(RequestPathStepFault::next)
-                        .orElse("Look at that backend and its log. 'outrider probe " + service.name()
-                                + "' checks it again."),
-                backend.since(),
-                new Cause.About(
+        return Cause.of(
+                        CauseKind.BACKEND,
+                        service.name() + "/" + backend.name(),
+                        backend.server()
+                                        .map(server -> "server " + server)
+                                        .orElseGet(() -> "a backend of " + service.name() + " on "
+                                                + phrases.node(backend.node()))
+                                + (backend.isDown() ? " is down" : " is flapping"),
+                        why(backend),
+                        pathDiagnostics
+                                .ofContainer(backend)
+                                .map(RequestPathStepFault::next)
+                                .orElse("Look at that backend and its log. 'outrider probe " + service.name()
+                                        + "' checks it again."))
+                .about(new Cause.About(
                         Optional.of(backend.node()),
                         Optional.of(service.name()),
                         Optional.of(backend.name()),
-                        backend.server()),
-                List.of());
+                        backend.server()))
+                .marked(marks(List.of(backend)))
+                .began(backend.since());
     }
 }

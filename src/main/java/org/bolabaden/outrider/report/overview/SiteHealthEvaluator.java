@@ -99,7 +99,8 @@ final class SiteHealthEvaluator {
                         first.fault().next(),
                         "",
                         own.curl(),
-                        own.metByClients()));
+                        own.metByClients(),
+                        first.fault().marks()));
     }
 
     /**
@@ -168,7 +169,7 @@ final class SiteHealthEvaluator {
                 RequestPathStep.ROUTER,
                 "a container on " + node + " has a label for this host name, but this node has"
                         + " created no service for it",
-                "'outrider discovered' says why.",
+                "Run 'outrider discovered', which says why.",
                 ""));
     }
 }

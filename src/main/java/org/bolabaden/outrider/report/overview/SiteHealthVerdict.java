@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.report.overview;
 
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -28,14 +27,13 @@ record SiteHealthVerdict(
      * @param checked its condition by its checks alone
      * @param found the faults that concern it, the worst first
      */
-    static SiteHealthVerdict of(
-            String name, Condition checked, List<Cause> found, SiteHealthEvidence evidence, Instant now) {
+    static SiteHealthVerdict of(String name, Condition checked, List<Cause> found, SiteHealthEvidence evidence) {
         List<Cause> outages =
                 found.stream().filter(cause -> cause.down().contains(name)).toList();
         boolean seemsServed = outages.isEmpty() && (checked == Condition.WELL || checked == Condition.TROUBLE);
         Optional<PathObservation> way =
                 Optional.ofNullable(evidence.observations().get(name)).filter(_ -> seemsServed);
-        Optional<Cause> seen = way.flatMap(seenNow -> failure(seenNow, now));
+        Optional<Cause> seen = way.flatMap(seenNow -> failure(seenNow).map(cause -> cause.marked(seenNow.marks())));
         List<Cause> failures = Stream.concat(outages.stream(), seen.stream()).toList();
         if (evidence.drained().contains(name) && (checked == Condition.DOWN || !failures.isEmpty())) {
             return excused(Optional.empty());
@@ -43,7 +41,7 @@ record SiteHealthVerdict(
         if (evidence.updating().contains(name)
                 && !failures.isEmpty()
                 && failures.stream().map(Cause::kind).allMatch(OF_AN_UPDATE::contains)) {
-            return excused(Optional.of(updating(name, failures.getFirst(), now)));
+            return excused(Optional.of(updating(name, failures.getFirst())));
         }
         if (!seemsServed || seen.isPresent()) {
             return new SiteHealthVerdict(
@@ -65,7 +63,7 @@ record SiteHealthVerdict(
         return new SiteHealthVerdict(Condition.PLANNED, cause, true, Optional.empty());
     }
 
-    private static Optional<Cause> failure(PathObservation observation, Instant now) {
+    private static Optional<Cause> failure(PathObservation observation) {
         String name = observation.name();
         return switch (observation.result()) {
             case FAILED ->
@@ -75,7 +73,6 @@ record SiteHealthVerdict(
                         name + " fails through the proxy",
                         observation.account(),
                         observation.remedy(),
-                        now,
                         List.of(name)));
             case PARTLY_FAILED ->
                 Optional.of(Cause.ofService(
@@ -83,32 +80,22 @@ record SiteHealthVerdict(
                         name,
                         "some routes or new connections to " + name + " fail",
                         observation.account(),
-                        observation.remedy(),
-                        now));
+                        observation.remedy()));
             case ERRORS ->
                 Optional.of(Cause.ofService(
                         CauseKind.FAILING,
                         name,
                         "some requests for " + name + " fail",
                         observation.account(),
-                        observation.remedy(),
-                        now));
+                        observation.remedy()));
             case UNVERIFIED, PENDING, SPARED, ANSWERED -> Optional.empty();
         };
     }
 
     /** Keeps the words of the failure, so that the owner who watches a bad update need not wait for them. */
-    private static Cause updating(String name, Cause failure, Instant now) {
-        return new Cause(
-                CauseKind.UPDATING,
-                name,
-                Condition.PLANNED,
-                name + " is updating",
-                "",
-                failure.why(),
-                failure.next(),
-                now,
-                Cause.About.ofService(name),
-                List.of());
+    private static Cause updating(String name, Cause failure) {
+        return Cause.ofService(CauseKind.UPDATING, name, name + " is updating", failure.why(), failure.next())
+                .as(Condition.PLANNED)
+                .marked(failure.marks());
     }
 }

@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.report.overview;
 
-import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -19,18 +18,15 @@ public final class StartingContainerDiagnostics {
 
     private StartingContainerDiagnostics() {}
 
-    public static Cause note(ServiceName service, NodeName node, Instant now) {
-        return new Cause(
-                CauseKind.STARTING,
-                service + "/" + node,
-                Condition.WELL,
-                service + " is starting on " + node,
-                "",
-                "its container has started, and is not ready yet",
-                "",
-                now,
-                Cause.About.ofService(service.value()),
-                List.of());
+    public static Cause note(ServiceName service, NodeName node) {
+        return Cause.of(
+                        CauseKind.STARTING,
+                        service + "/" + node,
+                        service + " is starting on " + node,
+                        "its container has started, and is not ready yet",
+                        "")
+                .as(Condition.WELL)
+                .aboutService(service.value());
     }
 
     /** Returns the causes, among which the outage of each service with such a note says so. */
@@ -41,7 +37,7 @@ public final class StartingContainerDiagnostics {
                 .collect(Collectors.toSet());
         return causes.stream()
                 .map(cause -> OF_THE_CONTAINER.contains(cause.kind()) && starting.contains(cause.subject())
-                        ? cause.worded("its container is starting", cause.why())
+                        ? cause.effect("its container is starting")
                         : cause)
                 .toList();
     }

@@ -80,6 +80,14 @@ final class ConfigurationFaultCollector {
                 "a part of Outrider hangs",
                 "Restart Outrider. The proxies keep serving meanwhile.");
 
+        threadHealth
+                .failing()
+                .forEach(thread -> found.failure(Cause.of(
+                        CauseKind.PART,
+                        "thread " + thread,
+                        "a part of Outrider keeps failing",
+                        "each iteration of the thread " + thread + " ends with an error",
+                        "Restart Outrider, and report the error that 'outrider events --level error' shows.")));
         if (configuration.settings().haproxy().socket().isPresent()
                 && localHaproxy.actual().isEmpty()
                 && localHaproxy.stage().filter(HaproxySyncStage::isSilent).isEmpty()) {
@@ -92,14 +100,14 @@ final class ConfigurationFaultCollector {
         Set<BackendId> primaries = primaryTracker.serving();
         configuration.services().services().values().forEach(service -> addOwnPort(service, primaries, found));
         found.failures.addAll(FirewalledPorts.causes(
-                reloader.directory(), configuration.services().services().values(), now));
+                reloader.directory(), configuration.services().services().values()));
         SafeDefaults.closedIn(configuration.settings(), configuration.services())
                 .forEach(closed -> add(closed, found));
     }
 
     /** Nobody who has set up discovery means the nodes to ignore each other's containers. */
     private void add(ClosedByDefault closed, Findings found) {
-        Cause note = closed.note(found.now());
+        Cause note = closed.note();
         boolean fault = configuration.settings().discovery().isPresent()
                 && closed.subject().equals(MissingTokenRules.PEERS);
         found.failure(fault ? note.as(Condition.TROUBLE, List.of()) : note);
@@ -119,7 +127,6 @@ final class ConfigurationFaultCollector {
                         service.name().value(),
                         service.name() + " has no failover on this node",
                         why,
-                        "Let the local server and HAProxy listen at different addresses or ports.",
-                        found.now())));
+                        "Let the local server and HAProxy listen at different addresses or ports.")));
     }
 }

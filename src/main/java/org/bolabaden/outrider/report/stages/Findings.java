@@ -83,7 +83,7 @@ public final class Findings {
 
     /** Adds a fault of this node's files or of an external service, if there is a reason for one. */
     public void failure(CauseKind kind, Optional<String> why, String title, String remedy) {
-        why.ifPresent(reason -> failure(Cause.ofConfiguration(kind, "", title, reason, remedy, now)));
+        why.ifPresent(reason -> failure(Cause.of(kind, "", title, reason, remedy)));
     }
 
     /** Adds a cause that explains a failure or warns of one. */

@@ -5,7 +5,6 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
@@ -31,7 +30,7 @@ final class FirewalledPorts {
 
     private FirewalledPorts() {}
 
-    static List<Cause> causes(Path configuration, Collection<Service> services, Instant now) {
+    static List<Cause> causes(Path configuration, Collection<Service> services) {
         if (services.stream().allMatch(service -> service.port().isEmpty())) {
             return List.of();
         }
@@ -43,7 +42,7 @@ final class FirewalledPorts {
                         .filter(service -> service.port().isPresent()
                                 && fields.getFirst()
                                         .equals(Integer.toString(service.port().getAsInt())))
-                        .map(service -> cause(service.name().value(), fields, now)))
+                        .map(service -> cause(service.name().value(), fields)))
                 .toList();
     }
 
@@ -58,7 +57,7 @@ final class FirewalledPorts {
         }
     }
 
-    private static Cause cause(String service, List<String> fields, Instant now) {
+    private static Cause cause(String service, List<String> fields) {
         return Cause.ofService(
                 CauseKind.CLOSED_PORT,
                 service,
@@ -67,7 +66,6 @@ final class FirewalledPorts {
                         : "this node's containers cannot reach " + service,
                 PrintableText.line(fields.get(1), MAX_TEXT),
                 "Open the port: " + PrintableText.line(fields.get(2), MAX_TEXT)
-                        + ". Then 'sudo outrider status' reads the firewall again.",
-                now);
+                        + ". Then 'sudo outrider status' reads the firewall again.");
     }
 }

@@ -15,8 +15,6 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.health.drain.DrainManager;
 import org.bolabaden.outrider.health.ratelimit.TraefikResponsiveness;
-import org.bolabaden.outrider.health.sentinel.PrimaryTrackingStage;
-import org.bolabaden.outrider.health.sentinel.RedisDataLoss;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.plan.EventMutingRules;
@@ -28,9 +26,9 @@ import org.bolabaden.outrider.report.overview.FailedReleaseDiagnostics;
 import org.bolabaden.outrider.report.overview.NodeState;
 import org.bolabaden.outrider.report.overview.NonBackendCheckFailure;
 import org.bolabaden.outrider.report.overview.OverviewInput;
-import org.bolabaden.outrider.support.events.Cause;
 import org.bolabaden.outrider.support.events.CauseKind;
 import org.bolabaden.outrider.support.events.DiagnosticsProvider;
+import org.bolabaden.outrider.support.events.FaultKind;
 import org.jspecify.annotations.Nullable;
 
 /** Copies what the stages know into one {@link NodeState}. It judges nothing, and asks no proxy and no peer. */
@@ -38,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 public final class NodeStateCollector {
     private final RunningConfiguration configuration;
     private final HealthTracker healthTracker;
-    private final PrimaryTrackingStage primaryTracker;
+
     private final DrainManager drainManager;
     private final LatestPlan latestPlan;
     private final LocalHaproxy localHaproxy;
@@ -49,7 +47,6 @@ public final class NodeStateCollector {
     NodeStateCollector(
             RunningConfiguration configuration,
             HealthTracker healthTracker,
-            PrimaryTrackingStage primaryTracker,
             DrainManager drainManager,
             LatestPlan latestPlan,
             LocalHaproxy localHaproxy,
@@ -58,7 +55,7 @@ public final class NodeStateCollector {
             ConfigurationFaultCollector configurationFaults) {
         this.configuration = configuration;
         this.healthTracker = healthTracker;
-        this.primaryTracker = primaryTracker;
+
         this.drainManager = drainManager;
         this.latestPlan = latestPlan;
         this.localHaproxy = localHaproxy;
@@ -84,15 +81,15 @@ public final class NodeStateCollector {
         configurationFaults.addRegistryTo(found);
         finders.forEach(finder -> finder.addTo(found));
         configurationFaults.addTo(found);
-        primaryTracker.dataLosses().forEach(loss -> found.failure(cause(loss)));
+
         found.failures.addAll(FailedReleaseDiagnostics.of(drainManager.inForce()));
         diagnostics
                 .causes(now)
                 .forEach(cause -> (cause.kind().isMeasured() ? found.failures : found.explanations).add(cause));
         if (deadProxies.containsKey(OverviewInput.TRAEFIK)) {
             // A dead Traefik is one cause, although its metrics are silent too.
-            found.failures.removeIf(
-                    cause -> cause.kind() == CauseKind.PART && cause.subject().equals("traefik_metrics"));
+            found.failures.removeIf(cause ->
+                    cause.kind() == CauseKind.PART && cause.subject().equals(FaultKind.TRAEFIK_METRICS.word()));
         }
         return new NodeState(
                 now,
@@ -131,16 +128,6 @@ public final class NodeStateCollector {
                     .ifPresent(fault -> faults.put(backend.id(), fault));
         }
         return faults;
-    }
-
-    private static Cause cause(RedisDataLoss loss) {
-        return Cause.ofService(
-                CauseKind.DATA_LOSS,
-                loss.service().value(),
-                loss.service() + " lost data in a " + loss.occasion(),
-                loss.reason(),
-                loss.remedy(),
-                loss.at());
     }
 
     private List<OverviewInput.OfNode> nodes(Findings found, Map<String, String> deadProxies) {

@@ -30,6 +30,8 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.report.history.HistoryRecordingStage;
 import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.events.EventSink;
+import org.bolabaden.outrider.support.events.Fault;
+import org.bolabaden.outrider.support.events.RetriedStep;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.time.Deadline;
 
@@ -50,6 +52,7 @@ public final class PublicStatusServer implements Stage {
     private final Map<String, Response> responses = new HashMap<>();
     private Optional<StatusPageSettings> settings = Optional.empty();
     private Optional<HttpServer> server = Optional.empty();
+    private Optional<RetriedStep> listening = Optional.empty();
     private Deadline stale = Deadline.now();
 
     private record Response(int status, String type, String body) {}
@@ -67,22 +70,28 @@ public final class PublicStatusServer implements Stage {
         settings = running.settings().statusPage();
         responses.clear();
         if (!before.equals(settings.map(StatusPageSettings::listen))) {
+            listening.ifPresent(RetriedStep::close);
             Future<Void> free = server.map(HttpServer::close).orElseGet(Future::succeededFuture);
-            server = settings.map(page -> listen(page.listen(), free));
+            server = Optional.empty();
+            listening = settings.map(page -> listen(page.listen(), free));
         }
     }
 
-    private HttpServer listen(Endpoint at, Future<Void> free) {
+    private RetriedStep listen(Endpoint at, Future<Void> free) {
         HttpServer made = vertx.createHttpServer(
                         new HttpServerOptions().setIdleTimeout(IDLE_SECONDS).setHttp2ClearTextEnabled(false))
                 .connectionHandler(this::admit)
                 .exceptionHandler(gone -> {})
                 .requestHandler(this::respond);
-        free.transform(any -> made.listen(at.port(), at.host()))
-                .onFailure(taken -> events.emit(Event.warn("status_page_failed")
-                        .reason("status_page.listen: cannot listen on " + at + ": " + taken.getMessage()
-                                + "; name a port that is free")));
-        return made;
+        server = Optional.of(made);
+        return new RetriedStep(
+                events,
+                () -> free.transform(_ -> made.listen(at.port(), at.host())).toCompletionStage(),
+                taken -> Fault.ofPart(
+                        Event.warn("status_page_failed")
+                                .reason("status_page.listen: cannot listen on " + at + ": " + taken.getMessage()),
+                        "the public status page is not served",
+                        "Free that port, or name another one in status_page.listen."));
     }
 
     private synchronized void admit(HttpConnection connection) {
@@ -169,6 +178,7 @@ public final class PublicStatusServer implements Stage {
 
     @Override
     public synchronized void close() {
+        listening.ifPresent(RetriedStep::close);
         server.ifPresent(HttpServer::close);
     }
 }

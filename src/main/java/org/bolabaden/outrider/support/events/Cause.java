@@ -1,8 +1,13 @@
 package org.bolabaden.outrider.support.events;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
 /**
  * One fault or planned outage, with its consequences.
@@ -11,7 +16,9 @@ import java.util.Optional;
  * @param title the fault in a few words
  * @param effect the clients or services that it hits; empty if none in particular
  * @param next the remedy; empty if none is needed
+ * @param since the overview dates a cause to the time at which it first saw it, unless the cause is older
  * @param down the services that are down because of it
+ * @param recovery the title once it is over, where the fault is a part of a node; else empty
  */
 public record Cause(
         CauseKind kind,
@@ -23,7 +30,25 @@ public record Cause(
         String next,
         Instant since,
         About about,
-        List<String> down) {
+        List<String> down,
+        @JsonIgnore String recovery,
+        @JsonIgnore Set<Mark> marks) {
+
+    /** What other code must know of a fault, beside its kind. */
+    public enum Mark implements LowerCaseEnum {
+        /** The application has answered 400, which it does not while it starts. */
+        BAD_REQUEST,
+        /** The application or a middleware has answered 500. */
+        INTERNAL_ERROR,
+        /** A middleware fails before a container that answers. */
+        MIDDLEWARE,
+        /** The remedy comes from the container's own node, and names the container. */
+        OWNERS_REMEDY,
+        /** A hold keeps the clients from failing. */
+        REQUESTS_WAIT,
+        /** The drain is that of a running redeploy. */
+        REDEPLOY
+    }
 
     /** The node, service or backend that a cause concerns. If all are absent, it concerns the configuration.
      *
@@ -46,17 +71,26 @@ public record Cause(
         }
     }
 
-    /** Returns a cause in this node's configuration, under which the previous configuration goes on running. */
-    public static Cause ofConfiguration(
-            CauseKind kind, String subject, String title, String why, String next, Instant since) {
-        return new Cause(kind, subject, Condition.TROUBLE, title, "", why, next, since, About.CONFIGURATION, List.of());
+    /** Returns a fault of this node that keeps no client from a service. */
+    public static Cause of(CauseKind kind, String subject, String title, String why, String next) {
+        return new Cause(
+                kind,
+                subject,
+                Condition.TROUBLE,
+                title,
+                "",
+                why,
+                next,
+                Instant.MAX,
+                About.CONFIGURATION,
+                List.of(),
+                "",
+                Set.of());
     }
 
     /** Returns a cause for a service that still serves its clients. */
-    public static Cause ofService(
-            CauseKind kind, String service, String title, String why, String next, Instant since) {
-        return new Cause(
-                kind, service, Condition.TROUBLE, title, "", why, next, since, About.ofService(service), List.of());
+    public static Cause ofService(CauseKind kind, String service, String title, String why, String next) {
+        return of(kind, service, title, why, next).aboutService(service);
     }
 
     /**
@@ -64,15 +98,8 @@ public record Cause(
      * the services as down.
      */
     public static Cause ofOutage(
-            CauseKind kind,
-            String subject,
-            String title,
-            String why,
-            String next,
-            Instant since,
-            List<String> services) {
-        About about = services.size() == 1 ? About.ofService(services.getFirst()) : About.CONFIGURATION;
-        return new Cause(kind, subject, Condition.DOWN, title, "", why, next, since, about, List.copyOf(services));
+            CauseKind kind, String subject, String title, String why, String next, List<String> services) {
+        return of(kind, subject, title, why, next).asOutageOf(services);
     }
 
     /** Returns the key that identifies the cause as long as it lasts. */
@@ -80,19 +107,73 @@ public record Cause(
         return kind.word() + " " + subject;
     }
 
-    /** Returns a copy of this fault or outage that began at the given earlier time. */
-    public Cause began(Instant earlier) {
-        return new Cause(kind, subject, condition, title, effect, why, next, earlier, about, down);
+    /** Returns this cause as one that began no later than that. */
+    public Cause began(Instant at) {
+        return since.isAfter(at)
+                ? new Cause(kind, subject, condition, title, effect, why, next, at, about, down, recovery, marks)
+                : this;
+    }
+
+    public Cause as(Condition other) {
+        return as(other, down);
     }
 
     /** Returns a copy with other consequences. */
     public Cause as(Condition other, List<String> services) {
-        return new Cause(kind, subject, other, title, effect, why, next, since, about, services);
+        return new Cause(kind, subject, other, title, effect, why, next, since, about, services, recovery, marks);
     }
 
-    /** Returns a copy in other words. */
-    public Cause worded(String otherEffect, String otherWhy) {
-        return new Cause(kind, subject, condition, title, otherEffect, otherWhy, next, since, about, down);
+    public Cause takingDown(List<String> services) {
+        return as(services.isEmpty() ? Condition.TROUBLE : Condition.DOWN, services);
+    }
+
+    public Cause asOutageOf(List<String> services) {
+        return as(Condition.DOWN, List.copyOf(services))
+                .about(services.size() == 1 ? About.ofService(services.getFirst()) : About.CONFIGURATION);
+    }
+
+    public Cause about(About other) {
+        return new Cause(kind, subject, condition, title, effect, why, next, since, other, down, recovery, marks);
+    }
+
+    public Cause aboutNode(String node) {
+        return about(About.ofNode(node));
+    }
+
+    public Cause aboutService(String service) {
+        return about(About.ofService(service));
+    }
+
+    public Cause effect(String other) {
+        return worded(title, other, why, next);
+    }
+
+    public Cause why(String other) {
+        return worded(title, effect, other, next);
+    }
+
+    public Cause worded(String title, String effect, String why, String next) {
+        return new Cause(kind, subject, condition, title, effect, why, next, since, about, down, recovery, marks);
+    }
+
+    public Cause recovery(String other) {
+        return new Cause(kind, subject, condition, title, effect, why, next, since, about, down, other, marks);
+    }
+
+    public Cause marked(Set<Mark> more) {
+        return new Cause(
+                kind,
+                subject,
+                condition,
+                title,
+                effect,
+                why,
+                next,
+                since,
+                about,
+                down,
+                recovery,
+                Stream.concat(marks.stream(), more.stream()).collect(Collectors.toSet()));
     }
 
     public String sentence() {

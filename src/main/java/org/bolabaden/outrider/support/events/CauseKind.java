@@ -119,7 +119,7 @@ public enum CauseKind implements LowerCaseEnum {
     /** A failover would fail, or lose writes. */
     FAILOVER,
     /** A Redis primary has restarted empty. */
-    DATA_LOSS,
+    DATA_LOSS(Trait.MEASURED),
 
     // Ports
     /** HAProxy cannot bind a port. */
@@ -139,9 +139,9 @@ public enum CauseKind implements LowerCaseEnum {
     /** The registry cannot be fetched. */
     DISTRIBUTION(Trait.DEGRADES),
     /** The nodes have different versions of the registry. */
-    EDITION,
+    EDITION(Trait.MEASURED),
     /** Two changes of the registry are in conflict. */
-    CONFLICT,
+    CONFLICT(Trait.MEASURED),
     /** A file of the user's is not read. */
     UNREAD,
     /** The API does not listen where it should. */

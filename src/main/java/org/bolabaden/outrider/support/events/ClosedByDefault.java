@@ -1,8 +1,5 @@
 package org.bolabaden.outrider.support.events;
 
-import java.time.Instant;
-import java.util.List;
-
 /**
  * Something that is closed because the user has not said that it shall be open. That may well be intended, so it is a
  * note of {@code status} and {@code lint}, unless it keeps clients from a published site.
@@ -17,18 +14,8 @@ public record ClosedByDefault(String subject, String title, String why, String f
         this(subject, title, why, fix, Condition.WELL);
     }
 
-    public Cause note(Instant now) {
-        return new Cause(
-                CauseKind.CLOSED_BY_DEFAULT,
-                subject,
-                condition,
-                title,
-                "",
-                why,
-                fix,
-                now,
-                Cause.About.CONFIGURATION,
-                List.of());
+    public Cause note() {
+        return Cause.of(CauseKind.CLOSED_BY_DEFAULT, subject, title, why, fix).as(condition);
     }
 
     public String line() {

@@ -28,7 +28,7 @@ public final class DryRunEvents {
     public static Optional<Event> of(Event event) {
         if (DECISIONS.contains(event.name())) {
             String reason = event.reason().orElse("");
-            // A muted event is known by the beginning of its reason.
+            // The reason of a muted event is documented to begin with that word.
             return Optional.of(event.reason(event.isMuted() ? reason + "; " + REMARK : REMARK + ": " + reason));
         }
         return CHANGES.contains(event.name()) ? Optional.empty() : Optional.of(event);

@@ -17,6 +17,8 @@ import org.bolabaden.outrider.support.observe.PrintableText;
  * @param to the state after
  * @param reason one line for people that says why, never with a secret
  * @param duration how long it took
+ * @param subject tells a fault from others of its kind, service and backend, such as a file; the log does not have it
+ * @param isMuted whether it must trigger no notification
  */
 public record Event(
         Level level,
@@ -26,9 +28,10 @@ public record Event(
         Optional<String> from,
         Optional<String> to,
         Optional<String> reason,
-        Optional<Duration> duration) {
+        Optional<Duration> duration,
+        Optional<String> subject,
+        boolean isMuted) {
 
-    private static final String MUTED = "muted: ";
     // The length limit of a text. It exceeds all of Outrider's own messages, so only text from outside is cut.
     private static final int MAX_TEXT = 2_000;
 
@@ -67,7 +70,7 @@ public record Event(
         return of(Level.ERROR, name);
     }
 
-    private static Event of(Level level, String name) {
+    public static Event of(Level level, String name) {
         return new Event(
                 level,
                 name,
@@ -76,15 +79,17 @@ public record Event(
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                Optional.empty(),
+                false);
     }
 
     public Event service(Object value) {
-        return new Event(level, name, Optional.of(value.toString()), backend, from, to, reason, duration);
+        return at(Optional.of(value.toString()), backend);
     }
 
     public Event backend(Object value) {
-        return new Event(level, name, service, Optional.of(value.toString()), from, to, reason, duration);
+        return at(service, Optional.of(value.toString()));
     }
 
     /** Returns this event with the states before and after the change. */
@@ -97,26 +102,41 @@ public record Event(
                 Optional.of(before.toString()),
                 Optional.of(after.toString()),
                 reason,
-                duration);
+                duration,
+                subject,
+                isMuted);
     }
 
     public Event reason(String value) {
-        return new Event(level, name, service, backend, from, to, Optional.of(value), duration);
-    }
-
-    /** Returns whether the event was made by {@link #muted(String)}, and so must trigger no notification. */
-    public boolean isMuted() {
-        return level == Level.INFO
-                && reason.filter(why -> why.startsWith(MUTED)).isPresent();
+        return new Event(level, name, service, backend, from, to, Optional.of(value), duration, subject, isMuted);
     }
 
     /** Returns this event at level info, which triggers no notification, with the reason for muting it. */
     public Event muted(String why) {
-        String text = MUTED + why + reason.map(own -> "; " + own).orElse("");
-        return new Event(Level.INFO, name, service, backend, from, to, Optional.of(text), duration);
+        String text = "muted: " + why + reason.map(own -> "; " + own).orElse("");
+        return new Event(Level.INFO, name, service, backend, from, to, Optional.of(text), duration, subject, true);
     }
 
     public Event took(Duration value) {
-        return new Event(level, name, service, backend, from, to, reason, Optional.of(value));
+        return new Event(level, name, service, backend, from, to, reason, Optional.of(value), subject, isMuted);
+    }
+
+    public Event about(Object value) {
+        return new Event(
+                level, name, service, backend, from, to, reason, duration, Optional.of(value.toString()), isMuted);
+    }
+
+    /** Returns this event for that service and backend. */
+    public Event at(Optional<String> otherService, Optional<String> otherBackend) {
+        return new Event(level, name, otherService, otherBackend, from, to, reason, duration, subject, isMuted);
+    }
+
+    /** Returns another event about the same thing. */
+    Event followedBy(Level otherLevel, String otherName) {
+        return new Event(otherLevel, otherName, service, backend, from, to, reason, Optional.empty(), subject, false);
+    }
+
+    public Event mutedBy(Optional<String> why) {
+        return why.map(this::muted).orElse(this);
     }
 }

@@ -8,14 +8,17 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The event log. It writes each event as one line, keeps the recent ones, and passes them to its followers. Events that
@@ -50,6 +53,8 @@ public final class EventLog implements EventSink, AutoCloseable {
     private final Deque<RecordedEvent> recent = new ArrayDeque<>();
     private final List<Consumer<RecordedEvent>> followers = new CopyOnWriteArrayList<>();
     private final List<Consumer<RecordedEvent>> witnesses = new CopyOnWriteArrayList<>();
+    private final Map<Faults, List<Fault>> faults = new ConcurrentHashMap<>();
+    private final Faults ofFile = new Faults(this);
     private final AtomicLong dropped = new AtomicLong();
     private final Thread writer;
     private long lastId;
@@ -87,6 +92,16 @@ public final class EventLog implements EventSink, AutoCloseable {
         } else {
             record(event);
         }
+    }
+
+    @Override
+    public void hold(Faults source, List<Fault> present) {
+        faults.compute(source, (_, _) -> present.isEmpty() ? null : present);
+    }
+
+    /** Returns the present faults of all stages. */
+    public Stream<Fault> faults() {
+        return faults.values().stream().flatMap(List::stream);
     }
 
     private void record(Event event) {
@@ -173,6 +188,9 @@ public final class EventLog implements EventSink, AutoCloseable {
                 if (next != null && !next.equals(WAKE_UP)) {
                     write(next);
                     reportDropped();
+                } else if (!ofFile.isEmpty()) {
+                    // No event may come to show that the file works again.
+                    append("", clock.instant());
                 }
                 Instant now = clock.instant();
                 if (Duration.between(tickAt, now).abs().compareTo(TICK) >= 0) {
@@ -189,7 +207,12 @@ public final class EventLog implements EventSink, AutoCloseable {
 
     private void write(RecordedEvent recorded) {
         out.println(outLine.apply(recorded));
-        file.flatMap(kept -> kept.append(json.line(recorded), recorded.at())).ifPresent(this::emit);
+        append(json.line(recorded), recorded.at());
+    }
+
+    private void append(String line, Instant now) {
+        file.ifPresent(kept ->
+                ofFile.set(kept.append(line, now).map(fault -> fault.retriedBy(() -> toWrite.offer(WAKE_UP)))));
     }
 
     private void reportDropped() {

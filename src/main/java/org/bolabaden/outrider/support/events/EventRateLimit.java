@@ -90,18 +90,9 @@ final class EventRateLimit {
         }
 
         Event summary() {
-            Event summary = Event.warn("events_suppressed")
+            return last.followedBy(Event.Level.WARN, "events_suppressed")
                     .reason("suppressed " + count + " " + last.name() + " event(s) over the rate limit; the last one"
                             + last.reason().map(reason -> ": " + reason).orElse(" had no reason"));
-            return new Event(
-                    summary.level(),
-                    summary.name(),
-                    last.service(),
-                    last.backend(),
-                    last.from(),
-                    last.to(),
-                    summary.reason(),
-                    Optional.empty());
         }
     }
 

@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.support.events;
 
 import java.util.List;
+import java.util.Set;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
 /**
@@ -14,7 +15,13 @@ import org.bolabaden.outrider.support.observe.PrintableText;
  * @param outage false where clients may be served all the same, as behind a CDN that accepts any certificate
  */
 public record RequestPathStepFault(
-        RequestPathStep step, String kind, String title, String why, String next, boolean outage) {
+        RequestPathStep step,
+        String kind,
+        String title,
+        String why,
+        String next,
+        boolean outage,
+        Set<Cause.Mark> marks) {
 
     /** The kind of fault that ends by itself: the name's certificate is being ordered. */
     public static final String AWAITED = "order_awaited";
@@ -30,6 +37,11 @@ public record RequestPathStepFault(
         title = PrintableText.line(title, MAX_TEXT);
         why = PrintableText.line(why, MAX_TEXT);
         next = PrintableText.line(next, MAX_TEXT);
+    }
+
+    public RequestPathStepFault(
+            RequestPathStep step, String kind, String title, String why, String next, boolean outage) {
+        this(step, kind, title, why, next, outage, Set.of());
     }
 
     /** Returns the title as a sentence about these hosts. */

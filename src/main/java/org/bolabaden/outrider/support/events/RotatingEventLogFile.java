@@ -35,7 +35,7 @@ public final class RotatingEventLogFile {
     private long size;
     private Instant checkedAt = Instant.MIN;
     private Instant failedAt = Instant.MIN;
-    private long missing;
+    private Optional<Fault> fault = Optional.empty();
 
     /**
      * Creates the writer. The file is opened with the first line.
@@ -53,21 +53,27 @@ public final class RotatingEventLogFile {
     /**
      * Appends a line.
      *
-     * @param line the line without its line end
+     * @param line the line without its line end; empty to try only whether the file can be opened
      * @param now the current time
-     * @return an event to emit if the file has just become unwritable, or writable again
+     * @return the fault that the file cannot be written
      */
-    Optional<Event> append(String line, Instant now) {
-        if (missing > 0 && !now.isBefore(failedAt) && now.isBefore(failedAt.plus(PAUSE))) {
-            missing++;
-            return Optional.empty();
+    Optional<Fault> append(String line, Instant now) {
+        if (fault.isEmpty() || now.isBefore(failedAt) || !now.isBefore(failedAt.plus(PAUSE))) {
+            try {
+                write((line.isEmpty() ? "" : line + "\n").getBytes(StandardCharsets.UTF_8), now);
+                fault = Optional.empty();
+            } catch (IOException failed) {
+                close();
+                failedAt = now;
+                fault = Optional.of(Fault.ofPart(
+                        Event.warn("event_file_failed")
+                                .reason("events: file: " + path + " cannot be written (" + what(failed)
+                                        + "); until that is fixed, events go only to standard output"),
+                        "the event log cannot be written",
+                        "Check that its directory has free space, and is writable by Outrider's user."));
+            }
         }
-        try {
-            write((line + "\n").getBytes(StandardCharsets.UTF_8), now);
-            return recovered();
-        } catch (IOException failed) {
-            return failed(failed, now);
-        }
+        return fault;
     }
 
     private void write(byte[] line, Instant now) throws IOException {
@@ -145,25 +151,6 @@ public final class RotatingEventLogFile {
         } catch (NoSuchFileException gone) {
             return null;
         }
-    }
-
-    private Optional<Event> recovered() {
-        long lost = missing;
-        missing = 0;
-        return lost == 0
-                ? Optional.empty()
-                : Optional.of(Event.info("event_file_recovered")
-                        .reason(path + " is writable again; " + lost + " lines are missing from it"));
-    }
-
-    private Optional<Event> failed(IOException failure, Instant now) {
-        close();
-        failedAt = now;
-        return ++missing > 1
-                ? Optional.empty()
-                : Optional.of(Event.warn("event_file_failed")
-                        .reason("events: file: " + path + " cannot be written (" + what(failure)
-                                + "); until that is fixed, events go only to standard output"));
     }
 
     private static String what(IOException failure) {

@@ -2,16 +2,18 @@ package org.bolabaden.outrider.support.files;
 
 import java.io.IOException;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.events.EventSink;
+import org.bolabaden.outrider.support.events.Fault;
+import org.bolabaden.outrider.support.events.Faults;
 
-/**
- * Runs the writes of a file of the state directory, and reports once when they fail and once when they work again. One
- * thread at a time may write.
- */
+/** Runs the writes of a file of the state directory. A write that has failed is a fault until one works. Thread-safe. */
 public final class FailureReportingStateWriter {
-    private final EventSink events;
+
+    private final Faults faults;
     private final String consequence;
+    private long writes;
     private volatile Optional<String> fault = Optional.empty();
 
     /** The action that writes the state file. */
@@ -19,46 +21,51 @@ public final class FailureReportingStateWriter {
         void write() throws IOException;
     }
 
-    /**
-     * Creates a writer whose writes have not failed yet.
-     *
-     * @param consequence the consequence of going on without the file, for the event
-     */
+    /** Creates a writer whose event tells that consequence of going on without the file. */
     public FailureReportingStateWriter(EventSink events, String consequence) {
-        this.events = events;
+        this.faults = new Faults(events);
         this.consequence = consequence;
     }
 
-    /**
-     * Runs the write, and reports if it begins or ceases to fail.
-     *
-     * @return true if the file is on the disk now
-     */
-    public boolean write(Writing writing) {
+    /** Writes a state that the caller no longer changes. If that fails, it is tried again until a later write replaces it. */
+    public synchronized boolean keep(Writing writing) {
+        long number = writes + 1;
+        return run(writing, failed -> failed.retriedBy(() -> retry(number, writing)));
+    }
+
+    private synchronized void retry(long number, Writing writing) {
+        if (writes == number) {
+            keep(writing);
+        }
+    }
+
+    /** Writes for a caller that tries again by itself, and returns true if the file is on the disk now. */
+    public synchronized boolean write(Writing writing) {
+        return run(writing, UnaryOperator.identity());
+    }
+
+    private boolean run(Writing writing, UnaryOperator<Fault> retried) {
+        writes++;
         try {
             writing.write();
-            if (isBehind()) {
-                events.emit(Event.info("state_written")
-                        .reason("the state file is writable again" + " (resolved: " + consequence + ")"));
-            }
             fault = Optional.empty();
         } catch (IOException failed) {
-            String why = FileErrorMessages.describe(failed);
-            if (!isBehind()) {
-                events.emit(Event.warn("state_not_written")
-                        .reason(why + "; Outrider keeps running without saving this state: " + consequence));
-            }
-            fault = Optional.of(why);
+            fault = Optional.of(FileErrorMessages.describe(failed));
         }
-        return !isBehind();
+        faults.set(fault.map(why ->
+                retried.apply(unwritten(why + "; Outrider keeps running without saving this state: " + consequence))));
+        return fault.isEmpty();
     }
 
-    /** Returns true if the last write failed. */
-    public boolean isBehind() {
-        return fault.isPresent();
+    /** Returns the fault that something in the state directory cannot be written. */
+    public static Fault unwritten(String why) {
+        return Fault.ofPart(
+                Event.warn("state_not_written").reason(why),
+                "the state directory cannot be written",
+                "Check that state_dir has free space, and is writable by Outrider's user.");
     }
 
-    /** Returns why the last write failed; empty if it worked. */
+    /** Returns why the last write failed; empty if it worked. Never blocks. */
     public Optional<String> fault() {
         return fault;
     }

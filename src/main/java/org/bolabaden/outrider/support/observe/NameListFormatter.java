@@ -1,6 +1,8 @@
 package org.bolabaden.outrider.support.observe;
 
+import java.util.Collection;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Words a list of names for a title. */
 public final class NameListFormatter {
@@ -21,5 +23,11 @@ public final class NameListFormatter {
     /** Returns the names followed by {@code is} or {@code are}. */
     public static String are(List<String> names) {
         return of(names) + (names.size() == 1 ? " is" : " are");
+    }
+
+    /** Lists the first so many, and counts the others. */
+    public static String first(int max, Collection<?> all) {
+        return all.stream().limit(max).map(String::valueOf).collect(Collectors.joining(", "))
+                + (all.size() > max ? " and " + (all.size() - max) + " more" : "");
     }
 }

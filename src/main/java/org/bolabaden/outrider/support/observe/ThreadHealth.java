@@ -30,4 +30,9 @@ public final class ThreadHealth {
                 .forEach(heartbeat -> heartbeat.fault(now).ifPresent(fault -> faults.put(heartbeat.name(), fault)));
         return faults;
     }
+
+    /** Returns the threads whose last iterations have all ended with a bug. */
+    public Stream<String> failing() {
+        return heartbeats.get().filter(ThreadHeartbeat::keepsFailing).map(ThreadHeartbeat::name);
+    }
 }

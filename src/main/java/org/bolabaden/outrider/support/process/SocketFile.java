@@ -101,7 +101,7 @@ public record SocketFile(Path path, ServerSocketChannel channel, Object key) imp
     }
 
     /** Explains why the socket could not be created, and what to do. */
-    public static String why(Exception refused) {
+    public static String why(Throwable refused) {
         return switch (refused) {
             case NoSuchFileException missing -> "its directory does not exist; make it";
             case AccessDeniedException denied -> "permission denied; let this user write its directory";

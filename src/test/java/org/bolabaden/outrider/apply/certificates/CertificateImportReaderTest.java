@@ -67,8 +67,8 @@ class CertificateImportReaderTest {
     private void assertRefuses(String file, String why) {
         assertThat(found()).isEmpty();
         assertThat(imports.faults()).anySatisfy(fault -> {
-            assertThat(fault.subject()).endsWith(file);
-            assertThat(fault.why()).contains(why);
+            assertThat(fault.cause().orElseThrow().subject()).endsWith(file);
+            assertThat(fault.cause().orElseThrow().why()).contains(why);
         });
     }
 
@@ -233,7 +233,7 @@ class CertificateImportReaderTest {
         assertThat(found()).hasSize(1);
         assertThat(imports.faults())
                 .singleElement()
-                .matches(fault -> fault.subject().endsWith("shop.pfx"));
+                .matches(fault -> fault.cause().orElseThrow().subject().endsWith("shop.pfx"));
     }
 
     @Test
@@ -243,9 +243,9 @@ class CertificateImportReaderTest {
 
         assertThat(found()).hasSize(1);
         assertThat(imports.faults()).singleElement().satisfies(fault -> {
-            assertThat(fault.title()).endsWith("shop.pem is served without its chain");
-            assertThat(fault.why()).contains("'CN=middle'");
-            assertThat(fault.remedy()).contains("ca-bundle");
+            assertThat(fault.cause().orElseThrow().title()).endsWith("shop.pem is served without its chain");
+            assertThat(fault.cause().orElseThrow().why()).contains("'CN=middle'");
+            assertThat(fault.cause().orElseThrow().next()).contains("ca-bundle");
         });
 
         write("shop.ca-bundle", one.issuer());

@@ -133,7 +133,8 @@ public final class Plans {
                         Optional.of(new ReducedWeight(
                                 new Percent(percent),
                                 "slow",
-                                Optional.of(Duration.ofMillis(10)).filter(_ -> spared)))));
+                                Optional.of(Duration.ofMillis(10)).filter(_ -> spared),
+                                ReducedWeight.Ground.SLOW))));
         return this;
     }
 

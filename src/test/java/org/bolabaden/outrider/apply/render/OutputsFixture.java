@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.render.check.CandidateOutput;
 import org.bolabaden.outrider.apply.render.check.OutputCheck;
 import org.bolabaden.outrider.apply.render.engine.RenderLimits;
@@ -22,6 +23,7 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.support.events.Cause;
 import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.RecordedEvents;
 import org.bolabaden.outrider.support.process.ProcessRunner;
 
 /** A node's outputs in a directory, with reloads and checks that are recorded, and a clock that is set. */
@@ -32,7 +34,7 @@ final class OutputsFixture {
 
     final Path directory;
     final Path stateDir;
-    final List<Event> events = new ArrayList<>();
+    final RecordedEvents events = new RecordedEvents();
     final List<Template> reloaded = new ArrayList<>();
     final List<List<CandidateOutput>> checked = new ArrayList<>();
     final List<Template> templates = new ArrayList<>();
@@ -87,12 +89,12 @@ final class OutputsFixture {
         runner = new ProcessRunner();
         outputs = new OutputUpdater(
                 new Renderer(rendering),
-                new OutputStateStore(stateDir, events::add, () -> now),
+                new OutputStateStore(stateDir, events, () -> now),
                 checks,
                 Map.of(ProxyKind.HAPROXY, haproxy, ProxyKind.TRAEFIK, this::reload, ProxyKind.OTHER, this::reload),
                 runner,
                 () -> judged.run(),
-                events::add,
+                events,
                 new RenderMetrics(meters),
                 () -> now,
                 limit);
@@ -141,7 +143,8 @@ final class OutputsFixture {
     }
 
     List<Cause> causes() {
-        return outputs.causes(now);
+        return Stream.concat(outputs.causes(now).stream(), events.causes().stream())
+                .toList();
     }
 
     OutputStatus force() {
@@ -183,7 +186,7 @@ final class OutputsFixture {
     }
 
     List<Path> history(Template template) {
-        return new OutputStateStore(stateDir, events::add, () -> now).history(template.output());
+        return new OutputStateStore(stateDir, events, () -> now).history(template.output());
     }
 
     void later(Duration time) {

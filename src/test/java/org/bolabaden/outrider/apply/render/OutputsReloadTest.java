@@ -259,7 +259,7 @@ class OutputsReloadTest {
         node.outcome = new Outcome.Live(Duration.ofMillis(9));
         assertThat(node.apply().state()).isEqualTo(State.LIVE);
         assertThat(node.reason("output_recovered"))
-                .isEqualTo(template.output() + ": the proxy has loaded this file now");
+                .isEqualTo(template.output() + ": the problem with this file is over, without a write");
         assertThat(node.told()).as("nothing was written").containsExactly("output_recovered");
     }
 
@@ -390,7 +390,7 @@ class OutputsReloadTest {
         assertThat(node.apply().state()).isEqualTo(State.LIVE);
 
         assertThat(node.reason("output_recovered"))
-                .isEqualTo(template.output() + ": the file is up to date, so nothing was written");
+                .isEqualTo(template.output() + ": the problem with this file is over, without a write");
         assertThat(node.told()).containsExactly("output_recovered");
     }
 

@@ -111,9 +111,8 @@ class RedeployAffectedBackendsTest {
 
     @Test
     void aClosedSiteWhoseBadReleaseLeftNoContainerIsFoundByTheNameThatWasTyped() throws IOException {
-        List<DrainsJson.Drain> drains = List.of(
-                closed("forum.example.org", new FailedRelease("board", "it has crashed").reason()),
-                closed("blog.example.org", "a migration"));
+        List<DrainsJson.Drain> drains =
+                List.of(closed("forum.example.org", failedRelease("board")), closed("blog.example.org", Map.of()));
 
         RedeployAffectedBackends target = RedeployAffectedBackends.find(
                 "board", services, List.of(), DrainsLeftByFailedRedeploys.of(drains, new NodeName("node1")));
@@ -142,7 +141,7 @@ class RedeployAffectedBackendsTest {
         assertThat(RedeployAffectedBackends.localOnly("example.org", routers)).isEmpty();
     }
 
-    private static DrainsJson.Drain closed(String site, String reason) throws IOException {
+    private static DrainsJson.Drain closed(String site, Map<String, ?> purpose) throws IOException {
         return ApiJsonMapper.read(
                 new ObjectMapper()
                         .valueToTree(Map.of(
@@ -152,8 +151,8 @@ class RedeployAffectedBackendsTest {
                                 "service",
                                 "by",
                                 "node1",
-                                "reason",
-                                reason,
+                                "purpose",
+                                purpose,
                                 "closes",
                                 Map.of("site", site))),
                 DrainsJson.Drain.class);
@@ -169,8 +168,12 @@ class RedeployAffectedBackendsTest {
                                 "backend",
                                 "by",
                                 node,
-                                "reason",
-                                new FailedRelease(typed, "it has crashed").reason())),
+                                "purpose",
+                                failedRelease(typed))),
                 DrainsJson.Drain.class);
+    }
+
+    private static Map<String, ?> failedRelease(String name) {
+        return Map.of("failed_release", new FailedRelease(name, "it has crashed"));
     }
 }

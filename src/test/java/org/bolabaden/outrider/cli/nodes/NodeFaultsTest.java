@@ -22,12 +22,15 @@ class NodeFaultsTest {
             outage("wiki"));
 
     private static Cause ofNode(CauseKind kind, String node, String... down) {
-        return new Cause(
-                kind, node, Condition.DOWN, "", "", "", "", Instant.EPOCH, Cause.About.ofNode(node), List.of(down));
+        return Cause.of(kind, node, "", "", "")
+                .as(Condition.DOWN, List.of(down))
+                .aboutNode(node)
+                .began(Instant.EPOCH);
     }
 
     private static Cause outage(String service) {
-        return Cause.ofOutage(CauseKind.VISIT, service, "", "", "", Instant.EPOCH, List.of(service));
+        return Cause.ofOutage(CauseKind.VISIT, service, "", "", "", List.of(service))
+                .began(Instant.EPOCH);
     }
 
     private static List<String> keys(String... lost) {

@@ -39,7 +39,7 @@ class ServicesMissingFromProxiesTest {
     private List<String> missing(String input, String file, State state, Set<String> inHaproxy) {
         Template template = Templates.of(input, directory.resolve(file));
         return unrendered.of(
-                new OutputStatus(template, state, Optional.empty(), Instant.EPOCH),
+                new OutputStatus(template, state, Optional.empty(), Instant.EPOCH, Optional.empty()),
                 List.of(template),
                 registry,
                 inHaproxy);

@@ -2,7 +2,6 @@ package org.bolabaden.outrider.fleet.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -48,7 +47,7 @@ class EntryPointMismatchDiagnosticsTest {
     private static List<Cause> drift(String yaml, String onAlder, String onBirch) {
         return new EntryPointMismatchDiagnostics(
                         new TreeMap<>(Map.of("alder", summary(yaml), "birch", summary(yaml.replace(onAlder, onBirch)))))
-                .causes(Instant.EPOCH)
+                .causes()
                 .toList();
     }
 

@@ -48,7 +48,12 @@ class ContainerStatesTest {
         ContainerStates states =
                 ContainerStates.read(json("[" + listed("web", state, status, RULE) + "]"), _ -> inspected);
 
-        assertThat(states.ofRouter("Shop@docker", "shop.example.org")).contains(new ContainerState(kind, "web", words));
+        assertThat(states.ofRouter("Shop@docker", "shop.example.org"))
+                .contains(new ContainerState(
+                        kind,
+                        "web",
+                        words,
+                        state.equals("created") ? ContainerState.Detail.NEVER_STARTED : ContainerState.Detail.NONE));
     }
 
     @Test

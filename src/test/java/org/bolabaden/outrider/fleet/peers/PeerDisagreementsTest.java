@@ -19,6 +19,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.health.drain.LocalDrains;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.Faults;
 import org.junit.jupiter.api.Test;
 
 class PeerDisagreementsTest {
@@ -31,7 +32,7 @@ class PeerDisagreementsTest {
             Map.of(SITE.id(), BackendVerdict.Status.DOWN, SHOP.id(), BackendVerdict.Status.DOWN);
 
     private final List<Event> events = new ArrayList<>();
-    private PeerDisagreements discord = PeerDisagreements.NONE;
+    private final Faults discord = new Faults(events::add);
     private Instant now = Instant.parse("2026-11-28T10:00:00Z");
 
     private static NodeReport view(
@@ -62,9 +63,10 @@ class PeerDisagreementsTest {
         Peers peers = Peers.NONE
                 .following(Map.of(TWO, URI.create("http://node2:9180")), Map.of(), false, now)
                 .answered(TWO, Optional.of(peer), now);
-        PeerDisagreements.Step step = discord.after(own, List.of(SITE, SHOP), peers, HealthCheckAssignment.ALL, now);
-        discord = step.next();
-        events.addAll(step.events());
+        discord.set(
+                new PeerDisagreements(own, List.of(SITE, SHOP), HealthCheckAssignment.ALL, false)
+                        .with(peers.of(TWO).orElseThrow()),
+                now);
     }
 
     private List<String> told() {
@@ -106,17 +108,17 @@ class PeerDisagreementsTest {
                 two(Map.of(SITE.id(), BackendVerdict.Status.UNVERIFIED, SHOP.id(), BackendVerdict.Status.HELD)),
                 Duration.ZERO);
 
-        assertThat(discord.open()).isEmpty();
+        assertThat(discord.isEmpty()).isTrue();
     }
 
     @Test
     void whoIsCutOffSeesEverythingDownAndIsNotArguedWith() {
         compare(one(ALL_UP), view(TWO, "abc", true, BOTH_DOWN), Duration.ZERO);
-        assertThat(discord.open()).isEmpty();
+        assertThat(discord.isEmpty()).isTrue();
 
         compare(view(ONE, "abc", true, BOTH_DOWN), two(ALL_UP), Duration.ZERO);
 
-        assertThat(discord.open()).isEmpty();
+        assertThat(discord.isEmpty()).isTrue();
     }
 
     @Test
@@ -149,14 +151,10 @@ class PeerDisagreementsTest {
 
     private List<String> words(
             List<Backend> backends, Map<BackendId, BackendVerdict.Status> down, HealthCheckAssignment assignment) {
-        return PeerDisagreements.NONE
-                .after(one(ALL_UP), backends, fleet(two(down)), assignment, now)
-                .next()
-                .open()
-                .values()
-                .stream()
-                .map(PeerDisagreements.Since::description)
-                .toList();
+        return new PeerDisagreements(one(ALL_UP), backends, assignment, false)
+                .with(fleet(two(down)).of(TWO).orElseThrow()).stream()
+                        .map(fault -> fault.event().reason().orElseThrow().split(": ", 2)[1])
+                        .toList();
     }
 
     private Peers fleet(NodeReport peer) {
@@ -196,14 +194,14 @@ class PeerDisagreementsTest {
         for (int i = 0; i < 3; i++) {
             silent = silent.failed(TWO, "no answer", now);
         }
-        PeerDisagreements.Step step =
-                discord.after(one(ALL_UP), List.of(SITE, SHOP), silent, HealthCheckAssignment.ALL, now);
+        discord.set(
+                new PeerDisagreements(one(ALL_UP), List.of(SITE, SHOP), HealthCheckAssignment.ALL, false)
+                        .with(silent.of(TWO).orElseThrow()),
+                now);
 
-        assertThat(step.next().open()).isEmpty();
-        assertThat(step.events()).singleElement().satisfies(event -> {
+        assertThat(events).last().satisfies(event -> {
             assertThat(event.name()).isEqualTo("peers_agree");
-            assertThat(event.reason().orElseThrow())
-                    .startsWith("node2 and this node no longer report different health for the backends on node3");
+            assertThat(event.reason().orElseThrow()).startsWith("node2 saw backends on node3 as down: the nodes agree");
             assertThat(event.duration()).contains(Duration.ofSeconds(30));
         });
     }
@@ -220,15 +218,6 @@ class PeerDisagreementsTest {
     void whatBothSeeDownIsNoDifference() {
         compare(one(BOTH_DOWN), two(BOTH_DOWN), Duration.ZERO);
 
-        assertThat(discord.open()).isEmpty();
-    }
-
-    @Test
-    void topicsAreInTheOrderOfTheirWords() {
-        PeerDisagreements.Topic one = new PeerDisagreements.Registries(ONE);
-        PeerDisagreements.Topic two = new PeerDisagreements.Registries(TWO);
-
-        assertThat(one).isLessThan(two);
-        assertThat(one).isEqualByComparingTo(new PeerDisagreements.Registries(ONE));
+        assertThat(discord.isEmpty()).isTrue();
     }
 }

@@ -170,7 +170,7 @@ class GoneServicesTest {
         }
 
         List<Cause> causes() {
-            return gone().causes(now).toList();
+            return gone().causes().toList();
         }
 
         List<String> askers() {

@@ -54,7 +54,7 @@ class PrivateSitesTest {
     }
 
     private static List<String> causes(RoutingDecision decision) {
-        return decision.privateSites(NOW)
+        return decision.privateSites()
                 .map(cause -> cause.condition().word() + " " + cause.title() + ": " + cause.why() + ". " + cause.next())
                 .toList();
     }
@@ -176,10 +176,10 @@ class PrivateSitesTest {
                 .decides(NOW);
 
         if (fault == null) {
-            assertThat(decision.hopFault(NOW)).isEmpty();
+            assertThat(decision.hopFault()).isEmpty();
         } else {
-            assertThat(decision.hopFault(NOW).orElseThrow().why()).contains(fault);
-            assertThat(decision.hopFault(NOW).orElseThrow().down()).containsExactly("shop.example.org");
+            assertThat(decision.hopFault().orElseThrow().why()).contains(fault);
+            assertThat(decision.hopFault().orElseThrow().down()).containsExactly("shop.example.org");
         }
     }
 

@@ -49,7 +49,7 @@ public final class SimulatedDecisions {
 
     /** Returns the causes that the decision adds to the overview. */
     public static List<Cause> causes(RoutingDecision decision, Instant now) {
-        return Stream.concat(decision.discovered().orElseThrow().causes(now).stream(), decision.privateSites(now))
+        return Stream.concat(decision.discovered().orElseThrow().causes(now).stream(), decision.privateSites())
                 .toList();
     }
 

@@ -3,7 +3,6 @@ package org.bolabaden.outrider.fleet.traefik;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -129,7 +128,7 @@ class TraefikPollerTest {
             health.failed("a middleware is in the way");
         }
         assertThat(health.fault()).contains("a middleware is in the way");
-        health.succeeded(TraefikApi.at(URI.create("http://traefik.invalid")));
+        health.clear();
 
         assertThat(events)
                 .extracting(Event::name)

@@ -197,8 +197,8 @@ class DrainImpactTest {
     @Test
     void acceptedDowntimeCoversTheLastCopiesAndNoPrimary() {
         Registry registry = TestBackends.registry(redis(), TestBackends.service(DATABASE));
-        DrainRequest accepting =
-                new DrainRequest(Optional.empty(), Optional.empty(), false, false, Optional.empty(), true);
+        DrainRequest accepting = new DrainRequest(
+                Optional.empty(), Optional.empty(), false, false, Optional.empty(), true, DrainPurpose.NONE);
 
         assertThat(loss(NODE1, Drains.NONE, registry, PRIMARY.id(), DATABASE.id())
                         .beyond(accepting))

@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -17,6 +16,7 @@ import org.bolabaden.outrider.config.registry.TestBackends;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.peers.Peers;
 import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.RecordedEvents;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,7 +35,7 @@ class DrainManagerTest {
     @TempDir
     Path state;
 
-    private final List<Event> events = new ArrayList<>();
+    private final RecordedEvents events = new RecordedEvents();
     private Instant now = Instant.parse("2026-11-28T10:00:00Z");
 
     private DrainManager manager() {
@@ -43,7 +43,7 @@ class DrainManagerTest {
     }
 
     private DrainManager manager(PeerDrainSupplier elsewhere) {
-        return new DrainManager(state, HERE, () -> elsewhere, events::add, () -> now, () -> Duration.ZERO);
+        return new DrainManager(state, HERE, () -> elsewhere, events, () -> now, () -> Duration.ZERO);
     }
 
     private static DrainImpact.Input bothUp() {
@@ -58,7 +58,7 @@ class DrainManagerTest {
     @ValueSource(ints = {40, -40})
     void aDrainLastsAsLongAsAskedThoughTheClockIsSetMeanwhile(int minutes) throws Exception {
         DrainManager manager = new DrainManager(
-                state, HERE, () -> Peers.NONE, events::add, () -> now, new ClockJumpTracker(() -> now, () -> 0));
+                state, HERE, () -> Peers.NONE, events, () -> now, new ClockJumpTracker(() -> now, () -> 0));
         manager.add(NODE1, HALF_AN_HOUR, bothUp());
 
         now = now.plus(Duration.ofMinutes(minutes));
@@ -225,7 +225,7 @@ class DrainManagerTest {
     void aDiskThatRefusesIsToldOnceAndTheDrainIsInForceAllTheSame() throws IOException, DrainRefusedException {
         Path noDirectory = Files.writeString(state.resolve("file"), "");
         DrainManager manager =
-                new DrainManager(noDirectory, HERE, () -> Peers.NONE, events::add, () -> now, () -> Duration.ZERO);
+                new DrainManager(noDirectory, HERE, () -> Peers.NONE, events, () -> now, () -> Duration.ZERO);
         events.clear();
 
         manager.add(NODE1, HALF_AN_HOUR, bothUp());
@@ -242,18 +242,17 @@ class DrainManagerTest {
     @Test
     void aDrainThatCouldNotBeSavedIsSavedOnceTheDirectoryIsWritable() throws IOException, DrainRefusedException {
         Path late = Files.writeString(state.resolve("file"), "");
-        DrainManager manager =
-                new DrainManager(late, HERE, () -> Peers.NONE, events::add, () -> now, () -> Duration.ZERO);
+        DrainManager manager = new DrainManager(late, HERE, () -> Peers.NONE, events, () -> now, () -> Duration.ZERO);
         manager.add(NODE1, HALF_AN_HOUR, bothUp());
-        manager.retryFailedWrite();
+        events.retry();
         Files.delete(late);
         events.clear();
 
-        manager.retryFailedWrite();
-        manager.retryFailedWrite();
+        events.retry();
+        events.retry();
 
         assertThat(events).extracting(Event::name).containsExactly("state_written");
-        assertThat(new DrainManager(late, HERE, () -> Peers.NONE, events::add, () -> now, () -> Duration.ZERO)
+        assertThat(new DrainManager(late, HERE, () -> Peers.NONE, events, () -> now, () -> Duration.ZERO)
                         .inForce()
                         .all())
                 .hasSize(1);

@@ -8,12 +8,14 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.health.sentinel.decision.Failover;
+import org.bolabaden.outrider.support.events.CauseKind;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 import org.junit.jupiter.api.Tag;
@@ -180,7 +182,9 @@ class PrimarySwitchoverTest {
                 assertThat(node.awaitEvent("primary_lost_data").event().reason().orElseThrow())
                         .containsPattern("writes are lost: .* 5\\d{4} bytes");
                 assertThat(node.lastProof()).contains("sentinels name");
-                assertThat(node.stage().dataLosses()).hasSize(1);
+                assertThat(node.stage().causes(Instant.now()))
+                        .filteredOn(cause -> cause.kind() == CauseKind.DATA_LOSS)
+                        .hasSize(1);
                 await().until(() -> node.stage()
                         .statuses()
                         .get(FollowingStage.SERVICE)

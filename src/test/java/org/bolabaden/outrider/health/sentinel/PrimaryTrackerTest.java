@@ -26,6 +26,8 @@ import org.bolabaden.outrider.health.sentinel.replies.SentinelEvent;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply;
 import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.Faults;
+import org.bolabaden.outrider.support.events.RecordedEvents;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 import org.junit.jupiter.api.Test;
@@ -41,7 +43,8 @@ class PrimaryTrackerTest {
     private static final Map<Endpoint, PrimaryInfo> NOTHING = Map.of();
 
     private final PrimaryTracker tracker = new PrimaryTracker(PrimaryStateFile.NONE);
-    private final PrimaryWarnings warnings = new PrimaryWarnings();
+    private final RecordedEvents logged = new RecordedEvents();
+    private final Faults warnings = new Faults(logged);
     private final List<Event> seen = new ArrayList<>();
     private PrimaryTracker.Snapshot snapshot = new PrimaryTracker.Snapshot(Map.of());
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
@@ -120,10 +123,14 @@ class PrimaryTrackerTest {
         return events;
     }
 
+    private List<Event> check(Map<Endpoint, PrimaryInfo> infos) {
+        logged.clear();
+        warnings.set(PrimaryWarnings.of(tracker.snapshot(), infos, now), now);
+        return logged;
+    }
+
     private List<String> warned() {
-        return warnings.check(tracker.snapshot(), NOTHING, now).stream()
-                .map(Event::name)
-                .toList();
+        return check(NOTHING).stream().map(Event::name).toList();
     }
 
     @Test
@@ -266,10 +273,8 @@ class PrimaryTrackerTest {
         Map<Endpoint, PrimaryInfo> unset =
                 Map.of(A, PrimaryInfo.NONE.withMinReplicas(Optional.of(new MinReplicas(0, 10))));
 
-        assertThat(warnings.check(tracker.snapshot(), unset, now))
-                .extracting(Event::name)
-                .containsExactly("min_replicas_unset");
-        assertThat(warnings.check(tracker.snapshot(), unset, now)).isEmpty();
+        assertThat(check(unset)).extracting(Event::name).containsExactly("min_replicas_unset");
+        assertThat(check(unset)).isEmpty();
     }
 
     private static SinglePrimaryService byRole() {

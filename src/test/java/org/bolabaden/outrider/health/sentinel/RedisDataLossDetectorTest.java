@@ -11,23 +11,26 @@ import org.bolabaden.outrider.health.sentinel.decision.FailoverFixture;
 import org.bolabaden.outrider.health.sentinel.replies.PrimaryInfo;
 import org.bolabaden.outrider.health.sentinel.replies.RedisInfoReply;
 import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.Faults;
+import org.bolabaden.outrider.support.events.RecordedEvents;
+import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Test;
 
 class RedisDataLossDetectorTest {
     private final FailoverFixture scene = FailoverFixture.calm();
+    private final RecordedEvents events = new RecordedEvents();
+    private final Faults warnings = new Faults(events);
     private final RedisDataLossDetector detector = new RedisDataLossDetector();
 
     private List<String> look(String runId, long keys, boolean appendOnly, Optional<Boolean> snapshots) {
         PrimaryInfo info =
                 PrimaryInfo.NONE.withSnapshots(snapshots).withInfo(new RedisInfoReply(runId, keys, appendOnly));
-        return detector
-                .check(
-                        new PrimaryTracker.Snapshot(Map.of(SERVICE, scene.follower())),
-                        Map.of(scene.offered().orElseThrow(), info),
-                        scene.now())
-                .stream()
-                .map(Event::name)
-                .toList();
+        PrimaryTracker.Snapshot snapshot = new PrimaryTracker.Snapshot(Map.of(SERVICE, scene.follower()));
+        Map<Endpoint, PrimaryInfo> infos = Map.of(scene.offered().orElseThrow(), info);
+        events.clear();
+        events.addAll(detector.check(snapshot, infos, scene.now()));
+        warnings.set(PrimaryWarnings.of(snapshot, infos, scene.now()), scene.now());
+        return events.stream().map(Event::name).toList();
     }
 
     private List<String> look(String runId, long keys) {

@@ -37,6 +37,7 @@ import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
 import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
 import org.bolabaden.outrider.report.frontdoor.ProxyCertificateMonitor.HttpsName;
 import org.bolabaden.outrider.report.frontdoor.TlsHandshakeProber.Target;
+import org.bolabaden.outrider.support.events.RecordedEvents;
 import org.bolabaden.outrider.support.events.RequestPathStepFault;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
@@ -68,8 +69,9 @@ class ProxyCertificateMonitorTest {
     private final List<DiscoveredBackend> watched = new ArrayList<>();
     private final Set<BackendId> rechecked = ConcurrentHashMap.newKeySet();
     private final Map<BackendId, ProbeResult> lastChecks = new ConcurrentHashMap<>();
+    private final RecordedEvents events = new RecordedEvents();
     private final ProxyCertificateInventory inventory =
-            new ProxyCertificateInventory(new NoFleet(), _ -> {}, InstantSource.system());
+            new ProxyCertificateInventory(new NoFleet(), events, InstantSource.system());
 
     @AutoClose
     private final ProbeEngine engine = ProbeEngine.start(
@@ -203,7 +205,7 @@ class ProxyCertificateMonitorTest {
                     .extracting(RequestPathStepFault::kind)
                     .containsExactly("expired");
             assertThat(asked).hasSize(2);
-            assertThat(inventory.causes(Instant.now())).isEmpty();
+            assertThat(events.causes()).isEmpty();
             assertThat(own.requests()).isEmpty();
         }
     }

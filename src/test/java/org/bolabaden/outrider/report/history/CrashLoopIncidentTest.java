@@ -28,7 +28,8 @@ class CrashLoopIncidentTest {
             Instant now = start.plusSeconds(second);
             boolean down = second < 120 && second % 12 < 8;
             Condition condition = down ? Condition.DOWN : Condition.WELL;
-            Cause crash = Cause.ofOutage(CauseKind.GONE, "wiki", "wiki is down", "exited", "", now, List.of("wiki"));
+            Cause crash = Cause.ofOutage(CauseKind.GONE, "wiki", "wiki is down", "exited", "", List.of("wiki"))
+                    .began(now);
             Overview overview =
                     new Overview(condition, "", down ? List.of(crash) : List.of(), Map.of("wiki", condition), Map.of());
             loops = loops.after(overview, now);
@@ -43,19 +44,12 @@ class CrashLoopIncidentTest {
     @Test
     void aNewSiteThatWaitsForItsCertificateIsInNoCrashLoop() {
         Instant start = Instant.parse("2026-11-28T10:00:00Z");
-        Cause down =
-                Cause.ofOutage(CauseKind.NAME, "wiki", "wiki has no certificate yet", "", "", start, List.of("wiki"));
-        Cause awaited = new Cause(
-                CauseKind.NAME,
-                RequestPathStepFault.AWAITED,
-                Condition.DOWN,
-                down.title(),
-                "",
-                "",
-                "",
-                start,
-                down.about(),
-                down.down());
+        Cause down = Cause.ofOutage(CauseKind.NAME, "wiki", "wiki has no certificate yet", "", "", List.of("wiki"))
+                .began(start);
+        Cause awaited = Cause.of(CauseKind.NAME, RequestPathStepFault.AWAITED, down.title(), "", "")
+                .as(Condition.DOWN, down.down())
+                .about(down.about())
+                .began(start);
         Overview waiting = new Overview(Condition.DOWN, "", List.of(awaited), Map.of("wiki", Condition.DOWN), Map.of());
         Overview well = new Overview(Condition.WELL, "", List.of(), Map.of("wiki", Condition.WELL), Map.of());
         CrashLoops loops = CrashLoops.NONE;

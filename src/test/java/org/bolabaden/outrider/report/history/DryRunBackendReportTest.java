@@ -52,8 +52,9 @@ class DryRunBackendReportTest {
 
     @Test
     void slowSpellsAreSummedAndNameTheLowestWeight() {
-        String spell = "'kind': 'slow', 'action': 'weights', 'why': 'latency 300 ms, the others 5 ms', 'seconds': 10,"
-                + " 'requests': 50, 'others_requests': 100, 'weights': {'own': %d, 'others': %d}";
+        String spell =
+                "'kind': 'slow', 'action': 'weights', 'why': 'latency 300 ms, the others 5 ms', 'latency_ms': 300, 'seconds': 10,"
+                        + " 'requests': 50, 'others_requests': 100, 'weights': {'own': %d, 'others': %d}";
 
         assertThat(lines(spell.formatted(5, 10), spell.formatted(8, 100)))
                 .containsExactly(
@@ -77,7 +78,7 @@ class DryRunBackendReportTest {
     void anEntryOfAnEarlierReleaseGetsItsActionFromItsKindAndReason() {
         assertThat(lines(
                         "'kind': 'unconfirmed', 'why': 'ejected: 9 of 9 requests failed', 'requests': 9, 'failed': 9",
-                        "'kind': 'slow', 'why': 'latency 300 ms, the others 5 ms', 'seconds': 3",
+                        "'kind': 'slow', 'why': 'latency 300 ms, the others 5 ms', 'latency_ms': 300, 'seconds': 3",
                         "'kind': 'outage', 'why': 'down: refused', 'seconds': 4"))
                 .contains(
                         "Outrider would have ejected web/one for 0.0 s",

@@ -68,17 +68,10 @@ class HistoryRecordingStageTest {
 
     private HistoryRecordingStage.Sample sample() {
         samples++;
-        Cause down = new Cause(
-                CauseKind.SERVICE,
-                "www",
-                condition,
-                "www is down",
-                "",
-                "refused",
-                "",
-                now,
-                new Cause.About(Optional.empty(), Optional.of("www"), Optional.empty()),
-                List.of("www"));
+        Cause down = Cause.of(CauseKind.SERVICE, "www", "www is down", "refused", "")
+                .as(condition, List.of("www"))
+                .about(new Cause.About(Optional.empty(), Optional.of("www"), Optional.empty()))
+                .began(now);
         return new HistoryRecordingStage.Sample(
                 new Overview(
                         condition,
@@ -161,7 +154,8 @@ class HistoryRecordingStageTest {
         OpenIncidents open = new OpenIncidents(List.of(), now, now);
         List<Cause> causes = List.of(
                 NotReadyDiagnostics.waiting("http.cfg", "http.cfg is being checked", "why", now),
-                Cause.ofConfiguration(CauseKind.DNS, "", "the records are not right", "why", "next", now));
+                Cause.of(CauseKind.DNS, "", "the records are not right", "why", "next")
+                        .began(now));
 
         open.see(causes, RedeployAlertSuppression.NONE, now);
         open.see(causes, RedeployAlertSuppression.NONE, now.plusSeconds(60));
@@ -284,7 +278,8 @@ class HistoryRecordingStageTest {
     @Test
     void aFaultThatAnUpdateWouldCauseIsAnIncidentOnlyIfItLasts() {
         Instant began = Instant.EPOCH;
-        List<Cause> copy = List.of(Cause.ofService(CauseKind.BACKEND, "shop", "a copy is down", "", "", began));
+        List<Cause> copy = List.of(Cause.ofService(CauseKind.BACKEND, "shop", "a copy is down", "", "")
+                .began(began));
         RedeployAlertSuppression suppression =
                 new RedeployAlertSuppression(Set.of("shop"), Set.of("shop"), Set.of("backend shop"));
         OpenIncidents open = new OpenIncidents(List.of(), began, began);

@@ -21,7 +21,8 @@ class AlertDelayTest {
     private final SharedPhone fleet = new SharedPhone(NotificationReceiver.Pace.DEFAULT);
 
     private static Cause outage(CauseKind kind, String site) {
-        return Cause.ofOutage(kind, site, site + " is down", "why", "next", Heard.START, List.of(site));
+        return Cause.ofOutage(kind, site, site + " is down", "why", "next", List.of(site))
+                .began(Heard.START);
     }
 
     @Test
@@ -38,8 +39,8 @@ class AlertDelayTest {
 
     @Test
     void aRefusedCopyIsToldOnceAndWithoutTheDelay() {
-        Cause refused = Cause.ofConfiguration(
-                CauseKind.SECOND_COPY, "wiki birch", "a second copy is denied traffic", "why", "next", Heard.START);
+        Cause refused = Cause.of(CauseKind.SECOND_COPY, "wiki birch", "a second copy is denied traffic", "why", "next")
+                .began(Heard.START);
 
         fleet.allSee(15, refused);
         assertThat(fleet.messages).hasSize(1);
@@ -48,8 +49,8 @@ class AlertDelayTest {
     }
 
     private static Cause lostRecords(String... sites) {
-        return Cause.ofOutage(
-                CauseKind.NAME, "lost_address 1", "no address in DNS", "why", "next", Heard.START, List.of(sites));
+        return Cause.ofOutage(CauseKind.NAME, "lost_address 1", "no address in DNS", "why", "next", List.of(sites))
+                .began(Heard.START);
     }
 
     @Test

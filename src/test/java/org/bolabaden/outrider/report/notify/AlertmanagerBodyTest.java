@@ -10,8 +10,8 @@ import java.util.Optional;
 import org.bolabaden.outrider.support.events.AlertType;
 import org.bolabaden.outrider.support.events.Cause;
 import org.bolabaden.outrider.support.events.CauseKind;
-import org.bolabaden.outrider.support.events.Condition;
 import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.FaultKey;
 import org.bolabaden.outrider.support.json.JsonTrees;
 import org.junit.jupiter.api.Test;
 
@@ -20,8 +20,8 @@ class AlertmanagerBodyTest {
     void anAlertOnAFollowedServerHasTheLabelsOfHaproxysExporter() throws IOException {
         Cause.About about = new Cause.About(
                 Optional.empty(), Optional.of("be-shop"), Optional.of("10.0.0.1:80"), Optional.of("be:shop/one"));
-        Cause cause = new Cause(
-                CauseKind.BACKEND, "one", Condition.TROUBLE, "down", "", "", "", Instant.EPOCH, about, List.of());
+        Cause cause =
+                Cause.of(CauseKind.BACKEND, "one", "down", "", "").about(about).began(Instant.EPOCH);
         NotificationLine line = new NotificationLine(
                 NotificationLine.Kind.BAD,
                 Event.Level.WARN,
@@ -32,7 +32,8 @@ class AlertmanagerBodyTest {
                 Instant.EPOCH,
                 Optional.empty(),
                 1,
-                Optional.of(new Alert(AlertType.FAULT, cause.key(), cause, false)));
+                Optional.of(new Alert(AlertType.FAULT, cause.key(), cause, false)),
+                new FaultKey("fault", about.service(), about.backend()));
 
         String body = AlertmanagerBody.of(
                 new NotificationMessage("alder", Instant.EPOCH, List.of(line), 1, 0, Optional.empty(), false),

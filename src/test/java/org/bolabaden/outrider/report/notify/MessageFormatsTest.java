@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -23,6 +24,7 @@ import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Addr
 import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Ntfy;
 import org.bolabaden.outrider.support.events.Event.Level;
 import org.bolabaden.outrider.support.events.EventTable;
+import org.bolabaden.outrider.support.events.FaultKind;
 
 /** The forms of messages, held to the limits that the receivers publish. */
 @Tag("slow")
@@ -177,13 +179,14 @@ class MessageFormatsTest {
                 .toList();
 
         assertThat(faults.stream().flatMap(row -> row.events().stream()))
-                .containsExactlyInAnyOrderElementsOf(NotifiableFaultKind.ALL.stream()
-                        .flatMap(kind -> kind.opens().stream())
+                .containsExactlyInAnyOrderElementsOf(Stream.of(FaultKind.values())
+                        .filter(FaultKind::isAlert)
+                        .flatMap(kind -> kind.begins().stream())
                         .toList());
         assertThat(faults)
-                .allSatisfy(row -> assertThat(NotifiableFaultKind.ALL).anySatisfy(kind -> {
-                    assertThat(kind.opens()).containsAll(row.events());
-                    assertThat(kind.closes()).containsAll(row.overWith());
+                .allSatisfy(row -> assertThat(FaultKind.values()).anySatisfy(kind -> {
+                    assertThat(kind.begins()).containsAll(row.events());
+                    assertThat(kind.ends()).containsAll(row.overWith());
                 }));
     }
 }

@@ -20,6 +20,7 @@ import net.jqwik.api.constraints.IntRange;
 import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Pace;
 import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Selection;
 import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.FaultKey;
 
 /** Whatever happens, in whatever order, and however often a delivery fails. */
 @Tag("slow")
@@ -53,7 +54,7 @@ class NotificationTrackerPropertyTest {
 
     /** What the receiver believes, and every message that he got. */
     private static final class Reader {
-        private final Set<FaultDedupKey> believesBad = new HashSet<>();
+        private final Set<FaultKey> believesBad = new HashSet<>();
         private final List<Instant> at = new ArrayList<>();
 
         void reads(NotificationMessage message) {
@@ -63,7 +64,7 @@ class NotificationTrackerPropertyTest {
         }
 
         private void reads(NotificationLine line) {
-            FaultDedupKey key = subject(line);
+            FaultKey key = subject(line);
             switch (line.kind()) {
                 case BAD -> assertThat(believesBad.add(key)).isTrue();
                 case OVER -> assertThat(believesBad.remove(key)).isTrue();
@@ -72,15 +73,15 @@ class NotificationTrackerPropertyTest {
             }
         }
 
-        private static FaultDedupKey subject(NotificationLine line) {
+        private static FaultKey subject(NotificationLine line) {
             Event event = Event.warn(line.event());
             Event named = line.service().map(event::service).orElse(event);
-            return FaultDedupKey.of(line.backend().map(named::backend).orElse(named));
+            return FaultKey.of(line.backend().map(named::backend).orElse(named));
         }
     }
 
-    private static FaultDedupKey subjectOf(Event event) {
-        return FaultDedupKey.of(event);
+    private static FaultKey subjectOf(Event event) {
+        return FaultKey.of(event);
     }
 
     private static ReceiverEventFilter filter(int mostPerHour) {
@@ -91,7 +92,7 @@ class NotificationTrackerPropertyTest {
                 false);
     }
 
-    private static Reader play(Heard heard, List<Step> history, Set<FaultDedupKey> bad) {
+    private static Reader play(Heard heard, List<Step> history, Set<FaultKey> bad) {
         Reader reader = new Reader();
         for (Step step : history) {
             heard.after(step.seconds());
@@ -101,7 +102,7 @@ class NotificationTrackerPropertyTest {
                 heard.tracker().message(heard.now());
             }
             heard.hears(step.event());
-            switch (FaultDedupKey.transition(step.event())) {
+            switch (AlertTransition.of(step.event())) {
                 case OPENS -> {
                     if (!step.event().isMuted()) {
                         bad.add(subjectOf(step.event()));
@@ -117,7 +118,7 @@ class NotificationTrackerPropertyTest {
     @Property
     void inTheEndTheReaderBelievesWhatIs(@ForAll("histories") List<Step> history) {
         Heard heard = new Heard(filter(20));
-        Set<FaultDedupKey> bad = new HashSet<>();
+        Set<FaultKey> bad = new HashSet<>();
         Reader reader = play(heard, history, bad);
 
         heard.after(Duration.ofMinutes(20)).told().ifPresent(reader::reads);

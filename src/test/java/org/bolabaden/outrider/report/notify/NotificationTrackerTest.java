@@ -222,11 +222,11 @@ class NotificationTrackerTest {
 
     @Test
     void outputsAreToldApartByTheirFiles() {
-        heard.hears(Event.error("output_rejected").reason("/etc/a.cfg: no good"))
-                .hears(Event.error("output_rejected").reason("/etc/b.cfg: no good"))
+        heard.hears(Event.error("output_rejected").about("/etc/a.cfg").reason("/etc/a.cfg: no good"))
+                .hears(Event.error("output_rejected").about("/etc/b.cfg").reason("/etc/b.cfg: no good"))
                 .next();
 
-        heard.hears(Event.info("output_written").reason("/etc/a.cfg: 2 servers"));
+        heard.hears(Event.info("output_written").about("/etc/a.cfg").reason("/etc/a.cfg: 2 servers"));
 
         NotificationMessage message = heard.next();
         assertThat(message.lines()).extracting(NotificationLine::kind).containsExactly(NotificationLine.Kind.OVER);

@@ -25,8 +25,8 @@ class OneIncidentTest {
     private final SharedPhone fleet = new SharedPhone();
 
     private static Cause crash(String site) {
-        return Cause.ofOutage(
-                CauseKind.GONE, site, site + " is down", "exited", "Start it.", Heard.START, List.of(site));
+        return Cause.ofOutage(CauseKind.GONE, site, site + " is down", "exited", "Start it.", List.of(site))
+                .began(Heard.START);
     }
 
     private static Cause deadCedar(String... sites) {
@@ -218,14 +218,8 @@ class OneIncidentTest {
     void aFaultThatTakesSitesDownComesFirst() {
         fleet.allSee(
                 60,
-                Cause.ofOutage(
-                        CauseKind.LOGIN,
-                        "sso",
-                        "the login server is dead",
-                        "",
-                        "",
-                        Heard.START,
-                        List.of("shop", "wiki")));
+                Cause.ofOutage(CauseKind.LOGIN, "sso", "the login server is dead", "", "", List.of("shop", "wiki"))
+                        .began(Heard.START));
 
         assertThat(fleet.titles()).containsExactly("alder: the login server is dead; shop and wiki are down");
         assertThat(NotificationTextFormatter.body(fleet.messages.getFirst(), 1_000))
@@ -234,7 +228,9 @@ class OneIncidentTest {
 
     @Test
     void eachNodeTellsOfItsOwnDisk() {
-        fleet.allSee(60, Cause.ofConfiguration(CauseKind.PART, "state", "the disk is full", "", "", Heard.START));
+        fleet.allSee(
+                60,
+                Cause.of(CauseKind.PART, "state", "the disk is full", "", "").began(Heard.START));
 
         assertThat(fleet.messages).extracting(NotificationMessage::node).containsExactly("alder", "birch", "cedar");
     }

@@ -18,7 +18,8 @@ class OutageAfterABootTest {
     private final SharedPhone fleet = new SharedPhone(NotificationReceiver.Pace.DEFAULT);
 
     private static Cause outage(CauseKind kind, String subject, String... sites) {
-        return Cause.ofOutage(kind, subject, subject + " is down", "why", "next", Heard.START, List.of(sites));
+        return Cause.ofOutage(kind, subject, subject + " is down", "why", "next", List.of(sites))
+                .began(Heard.START);
     }
 
     /** Reboots that end before their own alert is due. */

@@ -94,14 +94,8 @@ class OverviewMessagesTest {
                 29,
                 wiki(
                         false,
-                        Cause.ofOutage(
-                                CauseKind.GONE,
-                                "wiki",
-                                "wiki is down",
-                                "exited",
-                                "Start it.",
-                                Heard.START,
-                                List.of("wiki"))));
+                        Cause.ofOutage(CauseKind.GONE, "wiki", "wiki is down", "exited", "Start it.", List.of("wiki"))
+                                .began(Heard.START)));
         lasts(60, wiki(true));
 
         assertThat(titles()).containsExactly("wiki is down", "wiki is back, after 40 s");
@@ -123,7 +117,8 @@ class OverviewMessagesTest {
 
     @Test
     void anOutageThatARequestHasShownEndsOnlyWhenTheSiteIsSeenToServe() {
-        Cause failed = Cause.ofOutage(CauseKind.VISIT, "wiki", "wiki fails", "502", "", Heard.START, List.of("wiki"));
+        Cause failed = Cause.ofOutage(CauseKind.VISIT, "wiki", "wiki fails", "502", "", List.of("wiki"))
+                .began(Heard.START);
         lasts(20, wiki(true, failed));
         lasts(100, unverifiedWiki());
         assertThat(titles()).containsExactly("wiki is down");
@@ -259,17 +254,9 @@ class OverviewMessagesTest {
 
     @Test
     void anUpdateThatOutlastsTheDelayIsCalledDownOnce() {
-        Cause updating = new Cause(
-                CauseKind.UPDATING,
-                "wiki",
-                Condition.PLANNED,
-                "wiki is updating",
-                "",
-                "it is not healthy",
-                "",
-                Heard.START,
-                Cause.About.ofService("wiki"),
-                List.of());
+        Cause updating = Cause.ofService(CauseKind.UPDATING, "wiki", "wiki is updating", "it is not healthy", "")
+                .as(Condition.PLANNED)
+                .began(Heard.START);
 
         assertThat(new FiringAlerts(wiki(true, updating), _ -> false)
                         .withUpdates()
@@ -296,7 +283,10 @@ class OverviewMessagesTest {
         heard = new Heard(Heard.filter());
         lasts(
                 20,
-                wiki(true, Cause.ofConfiguration(CauseKind.OTHER, "", "the disk is slow", "why", "next", Heard.START)));
+                wiki(
+                        true,
+                        Cause.of(CauseKind.OTHER, "", "the disk is slow", "why", "next")
+                                .began(Heard.START)));
         lasts(20, wiki(true));
 
         assertThat(titles()).containsExactly("the disk is slow", "resolved after 20 s: the disk is slow");
@@ -308,8 +298,9 @@ class OverviewMessagesTest {
                 20,
                 wiki(
                         true,
-                        Cause.ofConfiguration(CauseKind.DNS, "", "a record is stale", "", "", Heard.START),
-                        Cause.ofService(CauseKind.REPLICA, "wiki", "writes go to a replica", "", "", Heard.START)));
+                        Cause.of(CauseKind.DNS, "", "a record is stale", "", "").began(Heard.START),
+                        Cause.ofService(CauseKind.REPLICA, "wiki", "writes go to a replica", "", "")
+                                .began(Heard.START)));
 
         assertThat(sent.getFirst().lines()).hasSize(1);
         assertThat(titles()).containsExactly("writes go to a replica");
@@ -318,7 +309,12 @@ class OverviewMessagesTest {
     @Test
     void aFaultIsNotOverBecauseItsServiceIsDownNow() {
         heard = new Heard(Heard.filter());
-        lasts(20, wiki(true, Cause.ofService(CauseKind.CRASHED, "wiki", "a copy has failed", "", "", Heard.START)));
+        lasts(
+                20,
+                wiki(
+                        true,
+                        Cause.ofService(CauseKind.CRASHED, "wiki", "a copy has failed", "", "")
+                                .began(Heard.START)));
         lasts(60, wiki(false));
 
         assertThat(sent)

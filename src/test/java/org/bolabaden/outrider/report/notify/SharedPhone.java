@@ -127,17 +127,10 @@ final class SharedPhone {
     }
 
     static Cause ofCedar(CauseKind kind, String title, String... sites) {
-        return new Cause(
-                kind,
-                "cedar",
-                Condition.DOWN,
-                title,
-                "",
-                "",
-                "",
-                Heard.START,
-                Cause.About.ofNode("cedar"),
-                List.of(sites));
+        return Cause.of(kind, "cedar", title, "", "")
+                .as(Condition.DOWN, List.of(sites))
+                .aboutNode("cedar")
+                .began(Heard.START);
     }
 
     static Cause deadTraefik(String... sites) {

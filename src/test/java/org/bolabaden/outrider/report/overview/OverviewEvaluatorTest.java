@@ -154,7 +154,8 @@ class OverviewEvaluatorTest {
     @Test
     void aFailureSaysWhatWasSeenUnlessAFinderKnowsWhy() {
         NodeState failing = state(PLAN, way("site", Result.FAILED));
-        Cause found = Cause.ofOutage(CauseKind.LOGIN, "site", "its login server is dead", "", "", NOW, List.of("site"));
+        Cause found = Cause.ofOutage(CauseKind.LOGIN, "site", "its login server is dead", "", "", List.of("site"))
+                .began(NOW);
 
         assertThat(judge(failing).causes())
                 .extracting(Cause::why)
@@ -205,8 +206,10 @@ class OverviewEvaluatorTest {
     @Test
     void aStartingContainerIsANoteUnlessItsSiteIsDown() {
         NodeState served = state(PLAN, way("site", Result.ANSWERED));
-        Cause note = StartingContainerDiagnostics.note(BACKEND.id().service(), BACKEND.node(), NOW);
-        Cause gone = Cause.ofOutage(CauseKind.GONE, "site", "site is down", "", "", NOW, List.of("site"));
+        Cause note = StartingContainerDiagnostics.note(BACKEND.id().service(), BACKEND.node())
+                .began(NOW);
+        Cause gone = Cause.ofOutage(CauseKind.GONE, "site", "site is down", "", "", List.of("site"))
+                .began(NOW);
 
         assertThat(judge(served.with(new DiagnosedCauses(List.of(note), List.of(), Map.of()))))
                 .returns(Condition.WELL, Overview::condition)
@@ -220,7 +223,7 @@ class OverviewEvaluatorTest {
 
     @Test
     void aSiteThatIsNotVerifiedIsNotCalledUpBesideAnotherFault() {
-        Cause other = Cause.ofConfiguration(CauseKind.DNS, "", "a record is wrong", "", "", NOW);
+        Cause other = Cause.of(CauseKind.DNS, "", "a record is wrong", "", "").began(NOW);
 
         assertThat(judge(state(PLAN, way("site", Result.UNVERIFIED))
                                 .with(new DiagnosedCauses(List.of(other), List.of(), Map.of())))
@@ -282,7 +285,8 @@ class OverviewEvaluatorTest {
     @CsvSource({"true,PLANNED", "false,DOWN"})
     void whatOnlyADrainedNodeCarriesIsOutAsPlanned(boolean drained, Condition expected) {
         NodeState usual = state(PLAN);
-        Cause refused = Cause.ofOutage(CauseKind.TURN, "site", "site is refused", "", "", NOW, List.of("site"));
+        Cause refused = Cause.ofOutage(CauseKind.TURN, "site", "site is refused", "", "", List.of("site"))
+                .began(NOW);
         OverviewInput.OfNode birch = new OverviewInput.OfNode(
                 BACKEND.node().value(), OverviewInput.Contact.SILENT, NOW, "", Map.of(), drained);
 
@@ -309,7 +313,13 @@ class OverviewEvaluatorTest {
         RedeployGraceTimers updates = RedeployGraceTimers.NONE.withAnnounced(
                 Map.of("site", new ContainerUpdateAnnouncement(ContainerUpdatePhase.STARTED, 1)), NOW);
         Overview overview = Overview.of(
-                state(PLAN, PathObservation.of("site", "site", Result.FAILED, PathObservation.answeredWith(status))),
+                state(
+                        PLAN,
+                        PathObservation.of("site", "site", Result.FAILED, "is answered with " + status)
+                                .marked(
+                                        status == 500
+                                                ? Set.of(Cause.Mark.INTERNAL_ERROR)
+                                                : status == 400 ? Set.of(Cause.Mark.BAD_REQUEST) : Set.of())),
                 Set.of("site"));
         Instant later = NOW.plusSeconds(30);
 

@@ -186,8 +186,8 @@ class OverviewTest {
 
     @Test
     void aSiteThatAStageKnowsToFailIsDownThoughItsChecksPass() {
-        Cause outage =
-                Cause.ofOutage(CauseKind.FRONT_DOOR, "www", "www answers 404", "why", "next", NOW, List.of("www"));
+        Cause outage = Cause.ofOutage(CauseKind.FRONT_DOOR, "www", "www answers 404", "why", "next", List.of("www"))
+                .began(NOW);
 
         Overview overview = of(Contact.ANSWERS, List.of(outage), site("www", on("a", Status.UP)));
 
@@ -299,7 +299,7 @@ class OverviewTest {
         "stuck, true"
     })
     void theKindOfAFaultDecidesWhetherTheStatusStaysOk(String kind, boolean ok) {
-        Cause fault = Cause.ofConfiguration(CauseKind.of(kind), "", "title", "why", "next", NOW);
+        Cause fault = Cause.of(CauseKind.of(kind), "", "title", "why", "next").began(NOW);
 
         assertThat(of(Contact.ANSWERS, List.of(fault), site("www", on("a", Status.UP)))
                         .isOk())
@@ -440,17 +440,10 @@ class OverviewTest {
 
     @Test
     void aLostAddressExplainsTheFailuresOfItsNodesBackends() {
-        Cause lost = new Cause(
-                CauseKind.ISOLATION,
-                "a",
-                Condition.DOWN,
-                "a has lost its address 10.8.0.1",
-                "",
-                "",
-                "Start the VPN.",
-                NOW,
-                Cause.About.ofNode("a"),
-                List.of());
+        Cause lost = Cause.of(CauseKind.ISOLATION, "a", "a has lost its address 10.8.0.1", "", "Start the VPN.")
+                .as(Condition.DOWN)
+                .aboutNode("a")
+                .began(NOW);
 
         Overview overview = of(
                 Contact.ANSWERS, List.of(lost), site("www", on("a", Status.DOWN)), site("shop", on("a", Status.DOWN)));

@@ -35,7 +35,7 @@ class RotatingEventLogFileTest {
     }
 
     private Optional<String> append(String line) {
-        return file.append(line, now).map(Event::name);
+        return file.append(line, now).map(fault -> fault.event().name());
     }
 
     private String text(String name) throws IOException {
@@ -79,31 +79,24 @@ class RotatingEventLogFileTest {
     }
 
     @Test
-    void whatCannotBeWrittenIsToldOnceAndSoIsThatItCanBeAgain() throws IOException {
+    void whatCannotBeWrittenIsAFaultUntilItCanBeAgain() throws IOException {
         assertThat(append("1")).contains("event_file_failed");
-        assertThat(append("2")).isEmpty();
-        now = now.plus(Duration.ofSeconds(5));
-        assertThat(append("3")).isEmpty();
         logs();
-        assertThat(append("4")).isEmpty();
+        assertThat(append("2")).contains("event_file_failed");
         now = now.plus(Duration.ofSeconds(5));
 
-        Optional<Event> recovered = file.append("5", now);
-
-        assertThat(recovered.map(Event::name)).contains("event_file_recovered");
-        assertThat(recovered.flatMap(Event::reason).orElseThrow()).contains("4 lines are missing");
-        assertThat(text("events.jsonl")).isEqualTo("5\n");
-        assertThat(append("6")).isEmpty();
+        assertThat(append("")).isEmpty();
+        assertThat(append("3")).isEmpty();
+        assertThat(text("events.jsonl")).isEqualTo("3\n");
     }
 
     @Test
     void aFullDiskIsNoReasonToStop() {
         file = new RotatingEventLogFile(Path.of("/dev/full"), Long.MAX_VALUE, 2);
 
-        Optional<Event> told = file.append("1", now);
+        Optional<Event> told = file.append("1", now).map(Fault::event);
 
         assertThat(told.flatMap(Event::reason).orElseThrow()).contains("/dev/full", "No space left");
-        assertThat(append("2")).isEmpty();
     }
 
     @Test

@@ -8,8 +8,6 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.bolabaden.outrider.support.events.Event;
-import org.bolabaden.outrider.support.events.TrackedFault;
 import org.junit.jupiter.api.Test;
 
 class PeriodicWorkerTest {
@@ -71,18 +69,5 @@ class PeriodicWorkerTest {
 
         await().until(() -> interrupted.get() == 1);
         assertThat(iterations).hasValue(1);
-    }
-
-    @Test
-    void aFaultIsToldWhenItBeginsAndWhenItIsOver() {
-        List<Event> told = new CopyOnWriteArrayList<>();
-        TrackedFault fault = new TrackedFault(told::add);
-
-        fault.ends(() -> Event.info("state_written"));
-        fault.begins(() -> Event.warn("state_not_written"));
-        fault.begins(() -> Event.warn("state_not_written"));
-        fault.ends(() -> Event.info("state_written"));
-
-        assertThat(told).extracting(Event::name).containsExactly("state_not_written", "state_written");
     }
 }

@@ -18,6 +18,8 @@ import org.bolabaden.outrider.fleet.traefik.OutriderOwnedRouterFile;
 import org.bolabaden.outrider.fleet.traefik.RouterWriter;
 import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.events.EventSink;
+import org.bolabaden.outrider.support.events.Fault;
+import org.bolabaden.outrider.support.events.Faults;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
 
@@ -28,14 +30,13 @@ import org.bolabaden.outrider.support.names.HostName;
 final class Http01ChallengeRoute implements AutoCloseable {
     private final Http01ChallengeServer server;
     private final RouterWriter writer;
-    private final EventSink events;
-    private Optional<String> fault = Optional.empty();
+    private final Faults faults;
     private volatile List<Path> routed = List.of();
 
     Http01ChallengeRoute(Vertx vertx, RouterWriter writer, EventSink events) {
         this.writer = writer;
         this.server = new Http01ChallengeServer(vertx);
-        this.events = events;
+        this.faults = new Faults(events);
     }
 
     /**
@@ -73,7 +74,7 @@ final class Http01ChallengeRoute implements AutoCloseable {
                 writer.remove(outputs, OutriderOwnedRouterFile.ORDERS);
                 routed = List.of();
             }
-            fault = Optional.empty();
+            faults.clear();
         } catch (IOException failed) {
             report("this node cannot answer HTTP-01: " + failed.getMessage() + "; let Outrider listen at "
                     + at.map(Endpoint::toString).orElse("its port") + " and write into Traefik's directory");
@@ -88,10 +89,10 @@ final class Http01ChallengeRoute implements AutoCloseable {
     }
 
     private void report(String what) {
-        if (!fault.equals(Optional.of(what))) {
-            events.emit(Event.warn("certificate_challenges_unanswered").reason(what));
-        }
-        fault = Optional.of(what);
+        faults.set(Fault.ofPart(
+                Event.warn("certificate_challenges_unanswered").reason(what),
+                "this node cannot answer the CA's challenges",
+                "Free that port, or let Outrider write into Traefik's directory."));
     }
 
     /**

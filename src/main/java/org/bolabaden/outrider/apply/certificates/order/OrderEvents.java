@@ -13,16 +13,19 @@ import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
 import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.events.EventSink;
+import org.bolabaden.outrider.support.events.Fault;
+import org.bolabaden.outrider.support.events.Faults;
 
 /** Emits events and keeps counts for the results of this node's orders. */
 final class OrderEvents {
     private final EventSink events;
     private final Map<String, Long> counts = new ConcurrentHashMap<>();
     private final Map<CertificateNames, String> reported = new ConcurrentHashMap<>();
-    private boolean registrationFails;
+    private final Faults account;
 
     OrderEvents(EventSink events) {
         this.events = events;
+        this.account = new Faults(events);
     }
 
     void issued(CertificateMetadata certificate, String challenge, Duration took) {
@@ -37,15 +40,13 @@ final class OrderEvents {
                 .reason(refusal.reason() + "; this node continues with a new account at the CA"));
     }
 
-    /** Reports when the registration of the account begins to fail, and when it no longer does. */
     void registration(Optional<OrderException> failure) {
-        Optional<String> reason = failure.map(one -> one.reason() + "; " + one.remedy());
-        if (reason.isPresent() != registrationFails) {
-            events.emit(reason.map(Event.warn("certificate_account_failed")::reason)
-                    .orElseGet(() -> Event.info("certificate_account_recovered")
-                            .reason("the registration of this node's account at the CA is no longer failing")));
-        }
-        registrationFails = reason.isPresent();
+        account.set(
+                failure.map(
+                        one -> Fault.ofPart(
+                                Event.warn("certificate_account_failed").reason(one.reason() + "; " + one.remedy()),
+                                "this node cannot register its account at the CA",
+                                "Check certificates.directory and certificates.external_account in watcher.yaml. Outrider retries by itself.")));
     }
 
     /** Reports a failed order. A local failure is retried often, so it is reported again only if its reason changes. */

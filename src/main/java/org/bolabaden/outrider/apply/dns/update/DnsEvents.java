@@ -12,17 +12,18 @@ import org.bolabaden.outrider.apply.dns.RecordSetPlan.State;
 import org.bolabaden.outrider.apply.dns.ZoneChange;
 import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.events.EventSink;
-import org.bolabaden.outrider.support.events.FaultTracker;
+import org.bolabaden.outrider.support.events.Fault;
+import org.bolabaden.outrider.support.events.Faults;
 
 /** Emits the events about DNS records: only changes of state, each once. */
 final class DnsEvents {
     private final EventSink events;
     private final Set<RecordKey> withdrawn = new HashSet<>();
-    private final FaultTracker<Event> warnings = new FaultTracker<>();
-    private Optional<String> failing = Optional.empty();
+    private final Faults faults;
 
     DnsEvents(EventSink events) {
         this.events = events;
+        this.faults = new Faults(events);
     }
 
     void made(ZoneChange change) {
@@ -53,13 +54,14 @@ final class DnsEvents {
      * Reports the faults of the record sets after a pass over the zone. An unchanged fault is not reported again.
      */
     void reportFaults(List<DnsStatus.OfSet> sets) {
-        List<Event> now = new ArrayList<>();
+        List<Fault> now = new ArrayList<>();
         for (DnsStatus.OfSet set : sets) {
             RecordSetPlan plan = set.plan();
             eventName(plan.state())
-                    .ifPresent(name -> now.add(Event.warn(name).reason(plan.key() + ": " + plan.reason())));
+                    .ifPresent(name -> now.add(
+                            Fault.of(Event.warn(name).about(plan.key()).reason(plan.key() + ": " + plan.reason()))));
         }
-        warnings.update(now).begun().forEach(events::emit);
+        faults.set(now);
     }
 
     private static Optional<String> eventName(State state) {
@@ -71,16 +73,7 @@ final class DnsEvents {
     }
 
     void failed(String why) {
-        if (!failing.filter(why::equals).isPresent()) {
-            failing = Optional.of(why);
-            events.emit(Event.warn("dns_failed").reason(why + "; Outrider retries, and the existing records stay"));
-        }
-    }
-
-    void recovered() {
-        if (failing.isPresent()) {
-            failing = Optional.empty();
-            events.emit(Event.info("dns_recovered").reason("DNS updates work again"));
-        }
+        faults.set(
+                Fault.of(Event.warn("dns_failed").reason(why + "; Outrider retries, and the existing records stay")));
     }
 }

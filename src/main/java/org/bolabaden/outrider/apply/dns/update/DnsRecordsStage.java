@@ -110,6 +110,7 @@ public final class DnsRecordsStage implements Stage {
             return;
         }
         close();
+        Optional.ofNullable(before).ifPresent(DnsUpdateWorker::endFaults);
         if (settings.isEmpty()) {
             worker = null;
             metrics.end();

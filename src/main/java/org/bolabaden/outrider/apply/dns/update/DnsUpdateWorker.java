@@ -187,7 +187,7 @@ final class DnsUpdateWorker implements ZoneReconciler.Listener, AutoCloseable {
 
     private Duration settled(List<DnsStatus.OfSet> sets) {
         failures = 0;
-        events.recovered();
+
         events.reportFaults(sets);
         show(sets, Optional.empty());
         Set<State> states = sets.stream().map(set -> set.plan().state()).collect(Collectors.toSet());
@@ -243,5 +243,11 @@ final class DnsUpdateWorker implements ZoneReconciler.Listener, AutoCloseable {
     public void close() {
         context.edge().ifPresent(LocalProxyHealthCheck::close);
         worker.close();
+    }
+
+    /** Ends the faults of a worker that was closed because its settings are gone. */
+    void endFaults() {
+        context.edge().ifPresent(LocalProxyHealthCheck::endFault);
+        events.reportFaults(List.of());
     }
 }

@@ -9,7 +9,8 @@ import org.bolabaden.outrider.apply.dns.LocalProxyHealth;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings.EdgeCheck;
 import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.events.EventSink;
-import org.bolabaden.outrider.support.events.TrackedFault;
+import org.bolabaden.outrider.support.events.Fault;
+import org.bolabaden.outrider.support.events.Faults;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
 
 /**
@@ -26,7 +27,7 @@ final class LocalProxyHealthCheck implements AutoCloseable {
     private final EdgeCheck check;
     private final LocalProxyProbe proxies;
     private final Duration pause;
-    private final TrackedFault fault;
+    private final Faults fault;
     private final PeriodicWorker worker;
     private volatile LocalProxyHealth health = LocalProxyHealth.UNKNOWN;
 
@@ -34,7 +35,7 @@ final class LocalProxyHealthCheck implements AutoCloseable {
         this.check = check;
         this.proxies = new LocalProxyProbe(check, deadEdge, events);
         this.pause = Collections.min(List.of(INTERVAL, check.after().dividedBy(MIN_PROBES)));
-        this.fault = new TrackedFault(events);
+        this.fault = new Faults(events);
         this.worker = new PeriodicWorker(
                 "dns-proxy-check",
                 MAX_ITERATION,
@@ -54,13 +55,14 @@ final class LocalProxyHealthCheck implements AutoCloseable {
         LocalProxyHealth now = health.next(proxies.fault(), System.nanoTime(), check.after());
         health = now;
         String asked = check.url().map(url -> " " + url).orElse("");
-        now.dead()
-                .ifPresentOrElse(
-                        why -> fault.begins(() -> Event.warn("edge_unhealthy")
-                                .reason("this node's proxies do not answer" + asked + ": " + why)),
-                        () -> fault.ends(() ->
-                                Event.info("edge_healthy").reason("this node's proxies answer" + asked + " again")));
+        fault.set(now.dead()
+                .map(why -> Fault.of(Event.warn("edge_unhealthy")
+                        .reason("this node's proxies do not answer" + asked + ": " + why))));
         return pause;
+    }
+
+    void endFault() {
+        fault.clear();
     }
 
     @Override

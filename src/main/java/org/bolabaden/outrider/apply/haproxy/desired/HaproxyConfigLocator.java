@@ -71,24 +71,20 @@ public final class HaproxyConfigLocator {
     }
 
     /** Returns the note that the worker's files were not read because of their size. Any thread may call it. */
-    public Optional<Cause> tooLarge(Instant now) {
+    public Optional<Cause> tooLarge() {
         return Optional.of(refusedBytes)
                 .filter(bytes -> bytes > 0)
-                .map(bytes -> new Cause(
-                        CauseKind.UNREAD,
-                        "haproxy.cfg",
-                        Condition.WELL,
-                        "haproxy.cfg is too large to be read",
-                        "",
-                        String.format(
-                                Locale.ROOT,
-                                "HAProxy's files have %,d bytes, and the limit is %d MiB, so Outrider knows only what the socket shows",
-                                bytes,
-                                MAX_HAND_WRITTEN >> 20),
-                        "Move long lists into map or ACL files, and reload HAProxy.",
-                        now,
-                        Cause.About.CONFIGURATION,
-                        List.of()));
+                .map(bytes -> Cause.of(
+                                CauseKind.UNREAD,
+                                "haproxy.cfg",
+                                "haproxy.cfg is too large to be read",
+                                String.format(
+                                        Locale.ROOT,
+                                        "HAProxy's files have %,d bytes, and the limit is %d MiB, so Outrider knows only what the socket shows",
+                                        bytes,
+                                        MAX_HAND_WRITTEN >> 20),
+                                "Move long lists into map or ACL files, and reload HAProxy.")
+                        .as(Condition.WELL));
     }
 
     /** Reads the worker's configuration files from disk. */

@@ -22,7 +22,7 @@ public record CompositeHaproxyConfigCheck(List<OutputCheck> checks, TemplateEnvi
         implements OutputCheck, DiagnosticsProvider {
     @Override
     public List<Cause> causes(Instant now) {
-        return environment.causes(now);
+        return environment.causes();
     }
 
     @Override

@@ -1,7 +1,6 @@
 package org.bolabaden.outrider.apply.haproxy.files;
 
 import java.io.IOException;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -131,7 +130,7 @@ final class OccupiedPorts {
     }
 
     /** A cause for each service that the last rendering left out. Any thread may ask. */
-    List<Cause> causes(Instant now) {
+    List<Cause> causes() {
         return heldPorts.entrySet().stream()
                 .map(held -> Cause.ofService(
                         CauseKind.HELD_PORT,
@@ -139,8 +138,7 @@ final class OccupiedPorts {
                         held.getKey() + " is not served on this node",
                         why(held.getValue())
                                 + ", and Outrider does not take the port automatically when that program stops",
-                        "Stop that program and run 'outrider render --force', or give the service another port.",
-                        now))
+                        "Stop that program and run 'outrider render --force', or give the service another port."))
                 .toList();
     }
 }

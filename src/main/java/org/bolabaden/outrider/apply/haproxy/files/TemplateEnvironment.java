@@ -3,7 +3,6 @@ package org.bolabaden.outrider.apply.haproxy.files;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
@@ -58,8 +57,8 @@ public final class TemplateEnvironment {
     }
 
     /** The services that were left out because another program holds their port. */
-    List<Cause> causes(Instant now) {
-        return occupiedPorts.causes(now);
+    List<Cause> causes() {
+        return occupiedPorts.causes();
     }
 
     private Ipv6Model ipv6(TemplateModel model, PreviousOutput previous) {

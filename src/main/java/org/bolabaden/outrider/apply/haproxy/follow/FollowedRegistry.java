@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.apply.haproxy.follow;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -133,35 +132,32 @@ record FollowedRegistry(
     }
 
     /** An entry whose backend was there and is gone still asks for the service, so that is an outage. */
-    private static Cause ofEntry(String name, Map<String, String> seen, Instant now) {
+    private static Cause ofEntry(String name, Map<String, String> seen) {
         String why = "No backend of HAProxy has that name.";
         String service = seen.get(name);
         return service == null
-                ? Cause.ofConfiguration(
+                ? Cause.of(
                         CauseKind.NOT_STEERED,
                         name,
                         "the entry " + name + " of services.yaml has no effect",
                         why,
-                        "Give the entry the name of its backend in haproxy.cfg, or remove it.",
-                        now)
+                        "Give the entry the name of its backend in haproxy.cfg, or remove it.")
                 : Cause.ofOutage(
                         CauseKind.NOT_STEERED,
                         service,
                         service + " is gone from HAProxy",
                         why,
                         "Put its backend back into haproxy.cfg, or remove its entry from services.yaml.",
-                        now,
                         List.of(service));
     }
 
-    private static Cause ofUnresolved(String service, Instant now) {
+    private static Cause ofUnresolved(String service) {
         return Cause.ofOutage(
                 CauseKind.NOT_STEERED,
                 service,
                 service + " has no server in HAProxy",
                 "HAProxy's resolver finds no server for this backend.",
                 "Start its servers, or check the DNS record that its server-template names.",
-                now,
                 List.of(service));
     }
 
@@ -170,24 +166,22 @@ record FollowedRegistry(
      *
      * @param seen the service that each entry has had so far
      */
-    List<Cause> causes(Map<String, String> seen, Instant now) {
+    List<Cause> causes(Map<String, String> seen) {
         List<Cause> causes = new ArrayList<>();
-        unmatched.forEach(name -> causes.add(ofEntry(name, seen, now)));
-        unresolved.forEach(name -> causes.add(ofUnresolved(name.value(), now)));
+        unmatched.forEach(name -> causes.add(ofEntry(name, seen)));
+        unresolved.forEach(name -> causes.add(ofUnresolved(name.value())));
         if (!leftOut.isEmpty()) {
             String named =
                     leftOut.stream().limit(MAX_NAMED).map(ServerRef::toString).collect(Collectors.joining(", "));
-            causes.add(new Cause(
-                    CauseKind.HAPROXY_DIFFERS,
-                    "",
-                    Condition.WELL,
-                    "some HAProxy servers are not managed by Outrider",
-                    named + (leftOut.size() > MAX_NAMED ? " and " + (leftOut.size() - MAX_NAMED) + " more" : ""),
-                    "Outrider checks and drains only a server that has an IP address and a port of its own.",
-                    "",
-                    now,
-                    Cause.About.CONFIGURATION,
-                    List.of()));
+            causes.add(Cause.of(
+                            CauseKind.HAPROXY_DIFFERS,
+                            "",
+                            "some HAProxy servers are not managed by Outrider",
+                            "Outrider checks and drains only a server that has an IP address and a port of its own.",
+                            "")
+                    .as(Condition.WELL)
+                    .effect(named
+                            + (leftOut.size() > MAX_NAMED ? " and " + (leftOut.size() - MAX_NAMED) + " more" : "")));
         }
         return causes;
     }

@@ -111,20 +111,17 @@ public final class HaproxyBackendDiscovery implements DiagnosticsProvider {
 
     @Override
     public List<Cause> causes(Instant now) {
-        List<Cause> causes = new ArrayList<>(services.causes(seen, now));
+        List<Cause> causes = new ArrayList<>(services.causes(seen));
         if (fileChanged) {
-            causes.add(new Cause(
-                    CauseKind.HAPROXY_DIFFERS,
-                    "haproxy.cfg",
-                    Condition.WELL,
-                    "haproxy.cfg has changed since HAProxy loaded it",
-                    "Until HAProxy is reloaded, Outrider copies no health check from the file,"
-                            + " and relies on HAProxy's check results.",
-                    "Reload HAProxy when the file is ready.",
-                    "",
-                    now,
-                    Cause.About.CONFIGURATION,
-                    List.of()));
+            causes.add(Cause.of(
+                            CauseKind.HAPROXY_DIFFERS,
+                            "haproxy.cfg",
+                            "haproxy.cfg has changed since HAProxy loaded it",
+                            "Reload HAProxy when the file is ready.",
+                            "")
+                    .as(Condition.WELL)
+                    .effect("Until HAProxy is reloaded, Outrider copies no health check from the file,"
+                            + " and relies on HAProxy's check results."));
         }
         return causes;
     }

@@ -3,7 +3,6 @@ package org.bolabaden.outrider.apply.haproxy.sessions;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -256,10 +255,10 @@ public final class NonPrimarySessionCloser implements PrimaryFailoverListener, S
     }
 
     /** Returns the fault that old workers would keep their sessions at a change of primary. */
-    public Optional<Cause> cause(Instant now) {
+    public Optional<Cause> cause() {
         return old.fault().flatMap(fault -> {
             synchronized (lock) {
-                return fault.cause(schedule.pools(), now);
+                return fault.cause(schedule.pools());
             }
         });
     }

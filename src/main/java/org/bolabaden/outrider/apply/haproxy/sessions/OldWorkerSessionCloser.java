@@ -13,7 +13,8 @@ import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.events.EventSink;
-import org.bolabaden.outrider.support.events.TrackedFault;
+import org.bolabaden.outrider.support.events.Fault;
+import org.bolabaden.outrider.support.events.Faults;
 import org.bolabaden.outrider.support.observe.ObservableValue;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +28,7 @@ final class OldWorkerSessionCloser {
     // The time of the last reload; null if there was none since HAProxy started.
     private final AtomicReference<@Nullable Long> reloadedAt = new AtomicReference<>();
     private final ObservableValue<Optional<UnreachableOldWorkers>> fault = new ObservableValue<>(Optional.empty());
-    private final TrackedFault reported;
+    private final Faults reported;
     private long worker;
     private Set<Long> oldWorkers = Set.of();
     private boolean reached;
@@ -37,7 +38,7 @@ final class OldWorkerSessionCloser {
     OldWorkerSessionCloser(MasterSocketLocator masters, EventSink events, Ticker ticker) {
         this.ticker = ticker;
         this.masters = masters;
-        this.reported = new TrackedFault(events);
+        this.reported = new Faults(events);
     }
 
     /** Records that a reload has left an old worker behind. Any thread may call it. */
@@ -72,7 +73,7 @@ final class OldWorkerSessionCloser {
             }
             OldWorkerClient.Found found = new OldWorkerClient(master.get()).cut(stale, current);
             reached = true;
-            end("HAProxy's master answers");
+            end();
             return found;
         } catch (IOException failure) {
             unreached(Optional.of(failure), up);
@@ -107,22 +108,22 @@ final class OldWorkerSessionCloser {
         long now = ticker.nanos();
         // A configured socket that fails is worth an event before any reload.
         if (!left && !masters.isConfigured()) {
-            end("HAProxy has no old worker any more");
+            end();
         } else if (!troubled) {
             troubled = true;
             troubledSince = now;
         } else if (now - troubledSince >= TIMEOUT) {
             UnreachableOldWorkers workers = UnreachableOldWorkers.of(running, failure);
             fault.set(Optional.of(workers).filter(_ -> left));
-            reported.begins(() -> Event.warn("old_workers_unreachable")
+            reported.set(Fault.of(Event.warn("old_workers_unreachable")
                     .reason(workers.obstacle() + ", so sessions in old workers stay connected to a former primary. "
-                            + workers.remedy()));
+                            + workers.remedy())));
         }
     }
 
-    private void end(String reason) {
+    private void end() {
         troubled = false;
         fault.set(Optional.empty());
-        reported.ends(() -> Event.info("old_workers_reachable").reason(reason));
+        reported.clear();
     }
 }

@@ -1,7 +1,6 @@
 package org.bolabaden.outrider.apply.haproxy.sessions;
 
 import java.io.IOException;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -10,7 +9,6 @@ import org.bolabaden.outrider.apply.haproxy.desired.SinglePrimaryBackends;
 import org.bolabaden.outrider.apply.haproxy.socket.SocketMisconfiguration;
 import org.bolabaden.outrider.support.events.Cause;
 import org.bolabaden.outrider.support.events.CauseKind;
-import org.bolabaden.outrider.support.events.Condition;
 
 /**
  * The fault that HAProxy has old workers whose sessions Outrider cannot end. Pure.
@@ -43,29 +41,27 @@ record UnreachableOldWorkers(Optional<SortedSet<Long>> pids, String obstacle, St
     }
 
     /** Returns the fault as a cause, unless no service has a primary. */
-    Optional<Cause> cause(SinglePrimaryBackends backends, Instant now) {
+    Optional<Cause> cause(SinglePrimaryBackends backends) {
         List<String> services = backends.pools().values().stream()
                 .map(pool -> pool.service().value())
                 .distinct()
                 .sorted()
                 .toList();
-        return services.isEmpty() ? Optional.empty() : Optional.of(causeOf(services, now));
+        return services.isEmpty() ? Optional.empty() : Optional.of(causeOf(services));
     }
 
-    private Cause causeOf(List<String> services, Instant now) {
-        return new Cause(
-                CauseKind.FAILOVER,
-                "old workers",
-                Condition.TROUBLE,
-                "Outrider cannot end the sessions in HAProxy's old workers",
-                "after a failover of " + some(services) + ", their clients would go on writing to the former primary",
-                pids.map(running -> "a reload has left these workers running: " + some(List.copyOf(running)))
-                                .orElse("a reload may have left a worker running")
-                        + "; " + obstacle,
-                remedy + " Until then, restart HAProxy in place of reloading it.",
-                now,
-                services.size() == 1 ? Cause.About.ofService(services.getFirst()) : Cause.About.CONFIGURATION,
-                List.of());
+    private Cause causeOf(List<String> services) {
+        return Cause.of(
+                        CauseKind.FAILOVER,
+                        "old workers",
+                        "Outrider cannot end the sessions in HAProxy's old workers",
+                        pids.map(running -> "a reload has left these workers running: " + some(List.copyOf(running)))
+                                        .orElse("a reload may have left a worker running")
+                                + "; " + obstacle,
+                        remedy + " Until then, restart HAProxy in place of reloading it.")
+                .effect("after a failover of " + some(services)
+                        + ", their clients would go on writing to the former primary")
+                .about(services.size() == 1 ? Cause.About.ofService(services.getFirst()) : Cause.About.CONFIGURATION);
     }
 
     private static String some(List<?> all) {

@@ -2,7 +2,6 @@ package org.bolabaden.outrider.apply.haproxy.socket;
 
 import java.io.IOException;
 import java.net.SocketTimeoutException;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.support.events.Cause;
@@ -102,8 +101,8 @@ public final class SocketAdminAccessStatus {
                         false));
     }
 
-    public static Cause cause(SocketMisconfiguration fault, Instant now) {
-        return Cause.ofConfiguration(CauseKind.SOCKET, "", title(fault), fault.why(), fault.remedy(), now);
+    public static Cause cause(SocketMisconfiguration fault) {
+        return Cause.of(CauseKind.SOCKET, "", title(fault), fault.why(), fault.remedy());
     }
 
     private static String title(SocketMisconfiguration fault) {

@@ -30,7 +30,8 @@ import org.bolabaden.outrider.plan.ServerPlan.Role;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.events.EventSink;
-import org.bolabaden.outrider.support.events.FaultTracker;
+import org.bolabaden.outrider.support.events.Fault;
+import org.bolabaden.outrider.support.events.Faults;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,15 +41,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class AddServerCommandBuilder {
     private final HaproxyConfigLocator locator;
-    private final EventSink events;
+
     private final Map<ServerRef, Long> missing = new HashMap<>();
-    private final FaultTracker<ServerRef> reported = new FaultTracker<>();
+    private final Faults faults;
     private @Nullable Configured configured;
     private @Nullable Pass latest;
 
     AddServerCommandBuilder(HaproxyConfigLocator locator, EventSink events) {
         this.locator = locator;
-        this.events = events;
+        this.faults = new Faults(events);
     }
 
     /** HAProxy's configuration files, and the servers that they give each backend. */
@@ -84,8 +85,8 @@ final class AddServerCommandBuilder {
         Set<ServerRef> desired = new HashSet<>();
         additions.forEach(add -> desired.add(add.server()));
         missing.keySet().retainAll(desired);
-        reported.retain(desired);
         if (additions.isEmpty()) {
+            faults.clear();
             return todo;
         }
         Configured known = configured;
@@ -98,6 +99,7 @@ final class AddServerCommandBuilder {
         latest = pass;
         Map<ServerRef, AddServer> reached = new HashMap<>();
         Set<ServerRef> left = new HashSet<>();
+        List<Fault> notAdded = new ArrayList<>();
         for (AddServer add : additions) {
             if (mayBeThere(add, actual)) {
                 left.add(add.server());
@@ -112,13 +114,13 @@ final class AddServerCommandBuilder {
                             add.reached(like.options(), known.found().ours() ? add.initial() : weight(add, actual)));
                 case ServerConnectionOptions.Unknown unknown -> {
                     left.add(add.server());
-                    boolean lasting = missing.computeIfAbsent(add.server(), first -> plan.sequence()) <= delivered;
-                    if (lasting && reported.begins(add.server())) {
-                        report(add, unknown, pass.backend(add));
+                    if (missing.computeIfAbsent(add.server(), first -> plan.sequence()) <= delivered) {
+                        notAdded.add(fault(add, unknown, pass.backend(add)));
                     }
                 }
             }
         }
+        faults.set(notAdded);
         return sparing(left, completed(todo, reached, left));
     }
 
@@ -191,13 +193,13 @@ final class AddServerCommandBuilder {
         return all;
     }
 
-    private void report(AddServer add, ServerConnectionOptions.Unknown unknown, Optional<Backend> backend) {
+    private static Fault fault(AddServer add, ServerConnectionOptions.Unknown unknown, Optional<Backend> backend) {
         Event event = Event.warn("server_not_added")
                 .reason("not added to HAProxy at run time, since its connection options are uncertain: "
                         + unknown.why() + "; write '"
                         + add.reached(unknown.options(), add.initial()).configured() + "' into backend "
                         + add.server().backend() + " in haproxy.cfg, check its options, and reload HAProxy");
-        events.emit(add.server().in(event, backend.map(Backend::id)));
+        return Fault.of(add.server().in(event, backend.map(Backend::id)));
     }
 
     /** Maps HAProxy's servers to the registry's backends for one round of additions. */

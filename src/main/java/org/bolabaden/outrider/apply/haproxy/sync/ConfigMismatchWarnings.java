@@ -1,7 +1,6 @@
 package org.bolabaden.outrider.apply.haproxy.sync;
 
 import java.net.InetAddress;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -57,17 +56,17 @@ public final class ConfigMismatchWarnings {
     }
 
     /** Returns one note for each service that differs. */
-    public static Stream<Cause> of(ReconcileSnapshot snapshot, Instant now) {
+    public static Stream<Cause> of(ReconcileSnapshot snapshot) {
         if (snapshot.handWritten().findAny().isEmpty()) {
             return Stream.empty();
         }
         ConfigMismatchWarnings differences = new ConfigMismatchWarnings(snapshot);
         return snapshot.handWritten()
                 .flatMap(pool -> Stream.concat(
-                        differences.note(pool, now).stream(), ManualWeightsWarning.note(pool, snapshot, now).stream()));
+                        differences.note(pool).stream(), ManualWeightsWarning.note(pool, snapshot).stream()));
     }
 
-    private Optional<Cause> note(Pool pool, Instant now) {
+    private Optional<Cause> note(Pool pool) {
         String service = pool.servers().getFirst().backend().service().value();
         String backend = pool.servers().getFirst().ref().backend();
         List<Difference> all = new ArrayList<>();
@@ -90,25 +89,21 @@ public final class ConfigMismatchWarnings {
         if (all.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(new Cause(
-                CauseKind.HAPROXY_DIFFERS,
-                service,
-                Condition.WELL,
-                listed.isFollowed()
-                        ? "HAProxy's backend " + backend
-                                + (isOnlyWatched(pool)
-                                        ? " cannot take a failed server out"
-                                        : " may misroute traffic if Outrider stops")
-                        : service + " differs from HAProxy's backend " + backend,
-                "",
-                all.stream().limit(MAX_LINES).map(Difference::found).collect(Collectors.joining("\n"))
-                        + (all.size() > MAX_LINES
-                                ? "\nThere are " + (all.size() - MAX_LINES) + " more differences."
-                                : ""),
-                all.stream().map(Difference::remedy).distinct().collect(Collectors.joining(" ")),
-                now,
-                Cause.About.ofService(service),
-                List.of()));
+        return Optional.of(Cause.ofService(
+                        CauseKind.HAPROXY_DIFFERS,
+                        service,
+                        listed.isFollowed()
+                                ? "HAProxy's backend " + backend
+                                        + (isOnlyWatched(pool)
+                                                ? " cannot take a failed server out"
+                                                : " may misroute traffic if Outrider stops")
+                                : service + " differs from HAProxy's backend " + backend,
+                        all.stream().limit(MAX_LINES).map(Difference::found).collect(Collectors.joining("\n"))
+                                + (all.size() > MAX_LINES
+                                        ? "\nThere are " + (all.size() - MAX_LINES) + " more differences."
+                                        : ""),
+                        all.stream().map(Difference::remedy).distinct().collect(Collectors.joining(" ")))
+                .as(Condition.WELL));
     }
 
     private static boolean isOnlyWatched(Pool pool) {

@@ -79,7 +79,8 @@ public record DryRunChanges(Map<String, WithheldChange> byServer) {
         return new WithheldChange(
                 WithheldAction.WEIGHTS,
                 PlanEvidence.of(server),
-                Optional.of(new LoweredWeight(weightOf.applyAsInt(ref), others)));
+                Optional.of(new LoweredWeight(weightOf.applyAsInt(ref), others)),
+                server.share());
     }
 
     /** Returns the change that a fault of the server would cause. An operator's drain is no fault. */

@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.apply.haproxy.sync;
 
-import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -103,17 +102,13 @@ public final class DryRunCommandReporter {
     }
 
     /** Returns the note for the status. */
-    public Cause note(Instant now) {
-        return new Cause(
-                CauseKind.OBSERVING,
-                "",
-                Condition.WELL,
-                "Outrider only observes HAProxy",
-                "",
-                "'outrider observed' reports the benefits and risks of the changes it would have made",
-                "To let it apply changes, start it without --observe and haproxy.observe.",
-                now,
-                Cause.About.CONFIGURATION,
-                List.of());
+    public Cause note() {
+        return Cause.of(
+                        CauseKind.OBSERVING,
+                        "",
+                        "Outrider only observes HAProxy",
+                        "'outrider observed' reports the benefits and risks of the changes it would have made",
+                        "To let it apply changes, start it without --observe and haproxy.observe.")
+                .as(Condition.WELL);
     }
 }

@@ -21,7 +21,8 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.events.EventSink;
-import org.bolabaden.outrider.support.events.TrackedFault;
+import org.bolabaden.outrider.support.events.Fault;
+import org.bolabaden.outrider.support.events.Faults;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +47,7 @@ public final class HaproxyReconcileLoop implements Stage {
     private final PrimaryFailoverListener primaryListener;
     private final HaproxyReconciler reconciler;
     private final SocketAdminAccessStatus access;
-    private final TrackedFault unreachable;
+    private final Faults unreachable;
     private final PeriodicWorker worker;
     private final LatestHaproxyState reading = new LatestHaproxyState();
     private final HaproxyWorkerPidTracker pidTracker = new HaproxyWorkerPidTracker(this::wake);
@@ -110,7 +111,7 @@ public final class HaproxyReconcileLoop implements Stage {
         this.primaryListener = primaryListener;
         this.reconciler = new HaproxyReconciler(socket, locator, overrides, events, listener, primaryListener, ticker);
         this.access = new SocketAdminAccessStatus(socket);
-        this.unreachable = new TrackedFault(events);
+        this.unreachable = new Faults(events);
         this.worker = new PeriodicWorker(
                 "haproxy-applier",
                 MAX_ITERATION,
@@ -247,7 +248,7 @@ public final class HaproxyReconcileLoop implements Stage {
     private void stopFollowing(FollowingLimit.Exceeded tooLarge) {
         if (!stoppedFollowing) {
             // The reload that brought the servers may have been logged as a timeout.
-            unreachable.ends();
+            unreachable.clear();
             try {
                 if (withheld.isEmpty()) {
                     reconciler.stopFollowing();
@@ -411,7 +412,7 @@ public final class HaproxyReconcileLoop implements Stage {
     private void found(WorkerInfo now) {
         if (!up) {
             up = true;
-            unreachable.ends();
+            unreachable.clear();
             listener.up();
             events.emit(Event.info("haproxy_up").reason("HAProxy " + now.version() + " answers, worker " + now.pid()));
         }
@@ -422,7 +423,7 @@ public final class HaproxyReconcileLoop implements Stage {
         up = false;
         if (!stopped) {
             listener.down();
-            unreachable.begins(() -> Event.error("haproxy_down").reason(access.explain(why)));
+            unreachable.set(Fault.of(Event.error("haproxy_down").reason(access.explain(why))));
         }
         reconciler.unanswered();
         reading.fellSilent(reconciler.mapping());

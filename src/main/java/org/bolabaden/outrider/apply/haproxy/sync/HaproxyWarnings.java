@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.apply.haproxy.sync;
 
 import java.net.InetAddress;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +18,8 @@ import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.events.EventSink;
-import org.bolabaden.outrider.support.events.FaultTracker;
+import org.bolabaden.outrider.support.events.Fault;
+import org.bolabaden.outrider.support.events.Faults;
 
 /** Warns the operator where HAProxy differs from the plan: of a missing backend once, and of each drift. */
 final class HaproxyWarnings {
@@ -26,10 +28,11 @@ final class HaproxyWarnings {
 
     private final EventSink events;
     private final Map<ServiceName, Long> missingSince = new HashMap<>();
-    private final FaultTracker<ServiceName> reportedMissing = new FaultTracker<>();
+    private final Faults faults;
 
     HaproxyWarnings(EventSink events) {
         this.events = events;
+        this.faults = new Faults(events);
     }
 
     /**
@@ -40,21 +43,21 @@ final class HaproxyWarnings {
      */
     void observe(Plan plan, ServiceToHaproxyMapping mapping, long delivered) {
         missingSince.keySet().retainAll(plan.services().keySet());
-        reportedMissing.retain(missingSince.keySet());
+        List<Fault> missing = new ArrayList<>();
         for (ServicePlan service : plan.services().values()) {
             ServiceName name = service.service().name();
             if (mapping.backends().containsKey(name) || service.service().isFollowed()) {
                 missingSince.remove(name);
-                reportedMissing.ends(name);
+
             } else if (service.service().section() == RegistrySection.TCP
-                    && missingSince.computeIfAbsent(name, first -> plan.sequence()) <= delivered
-                    && reportedMissing.begins(name)) {
-                events.emit(Event.warn("haproxy_backend_missing")
+                    && missingSince.computeIfAbsent(name, first -> plan.sequence()) <= delivered) {
+                missing.add(Fault.of(Event.warn("haproxy_backend_missing")
                         .service(name)
                         .reason("HAProxy has no backend for the tcp service " + name
-                                + "; add a backend of that name, or be_" + name + ", to haproxy.cfg"));
+                                + "; add a backend of that name, or be_" + name + ", to haproxy.cfg")));
             }
         }
+        faults.set(missing);
     }
 
     void drift(List<RuntimeApiCommand> drifted, DesiredState desired, ActualState actual) {

@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.apply.haproxy.sync;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -73,7 +72,7 @@ public record ManagedServices(Map<String, String> backends, List<Service> unmana
                 + "' in haproxy.cfg, or give the service that backend's name in services.yaml.";
     }
 
-    public Stream<Cause> causes(Instant now) {
+    public Stream<Cause> causes() {
         return unmanaged.stream()
                 .map(Service::name)
                 .map(name -> Cause.ofService(
@@ -82,7 +81,6 @@ public record ManagedServices(Map<String, String> backends, List<Service> unmana
                         name + " is not managed in HAProxy",
                         "No backend of HAProxy has its name, and its addresses do not match exactly one backend."
                                 + " Outrider's checks, weights and drains have no effect on its traffic.",
-                        remedy(name),
-                        now));
+                        remedy(name)));
     }
 }

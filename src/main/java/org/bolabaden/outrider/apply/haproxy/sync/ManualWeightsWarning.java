@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.apply.haproxy.sync;
 
-import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +19,7 @@ final class ManualWeightsWarning {
 
     private ManualWeightsWarning() {}
 
-    static Optional<Cause> note(DesiredState.Pool pool, ReconcileSnapshot snapshot, Instant now) {
+    static Optional<Cause> note(DesiredState.Pool pool, ReconcileSnapshot snapshot) {
         Map<ServerRef, Weight> desired = new LinkedHashMap<>();
         pool.servers().forEach(server -> desired.put(server.ref(), server.weight()));
         desired.putAll(pool.unlisted());
@@ -36,22 +35,24 @@ final class ManualWeightsWarning {
         }
         ServerRef first = others.getFirst().ref();
         String service = pool.servers().getFirst().backend().service().value();
-        return Optional.of(new Cause(
-                CauseKind.HAPROXY_DIFFERS,
-                service + " weights",
-                Condition.WELL,
-                "the weights of " + first.backend() + " differ from haproxy.cfg",
-                others.stream()
-                                .anyMatch(server -> server.weight() > 0
-                                        && !snapshot.actual().backup(server.ref()))
-                        ? "Outrider has paused adjusting this backend's weights"
-                        : "",
-                others.stream().limit(MAX_LINES).map(ManualWeightsWarning::line).collect(Collectors.joining("\n")),
-                "To go back to the file's weight, send 'set weight " + first + " "
-                        + others.getFirst().initialWeight() + "' to HAProxy's socket.",
-                now,
-                Cause.About.ofService(service),
-                List.of()));
+        return Optional.of(Cause.of(
+                        CauseKind.HAPROXY_DIFFERS,
+                        service + " weights",
+                        "the weights of " + first.backend() + " differ from haproxy.cfg",
+                        others.stream()
+                                .limit(MAX_LINES)
+                                .map(ManualWeightsWarning::line)
+                                .collect(Collectors.joining("\n")),
+                        "To go back to the file's weight, send 'set weight " + first + " "
+                                + others.getFirst().initialWeight() + "' to HAProxy's socket.")
+                .as(Condition.WELL)
+                .effect(
+                        others.stream()
+                                        .anyMatch(server -> server.weight() > 0
+                                                && !snapshot.actual().backup(server.ref()))
+                                ? "Outrider has paused adjusting this backend's weights"
+                                : "")
+                .aboutService(service));
     }
 
     private static String line(ServerState server) {

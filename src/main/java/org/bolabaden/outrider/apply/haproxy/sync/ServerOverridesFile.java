@@ -82,14 +82,14 @@ public final class ServerOverridesFile implements AutoCloseable {
 
     /** Has the changes written, unless the file has them already. Never blocks. */
     void save(Map<ServerRef, OutriderServerOverride> changes) {
-        if (changes.equals(saved == null ? Map.of() : saved) && !writer.isBehind()) {
+        if (changes.equals(saved == null ? Map.of() : saved)) {
             return;
         }
         saved = changes;
         Stored stored = new Stored(changes.entrySet().stream()
                 .map(one -> Line.of(one.getKey(), one.getValue()))
                 .toList());
-        disk.submit(() -> writer.write(() -> FILE.write(path, stored)));
+        disk.submit(() -> writer.keep(() -> FILE.write(path, stored)));
     }
 
     @Override

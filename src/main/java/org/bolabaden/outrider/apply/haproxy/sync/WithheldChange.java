@@ -14,7 +14,8 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  *
  * @param weights present if the action is {@link WithheldAction#WEIGHTS}
  */
-public record WithheldChange(WithheldAction action, String why, Optional<LoweredWeight> weights) {
+public record WithheldChange(
+        WithheldAction action, String why, Optional<LoweredWeight> weights, Optional<ReducedWeight> share) {
     /** The kinds of changes that a dry run withholds. */
     @RegisterForReflection
     @Schema // The API's scanner takes an optional enum for a required one unless it knows the enum already.
@@ -52,7 +53,7 @@ public record WithheldChange(WithheldAction action, String why, Optional<Lowered
 
     /** Returns the change for a server that HAProxy uses, and that the plan takes out or drains. */
     static WithheldChange removal(ServerPlan server) {
-        return new WithheldChange(removalAction(server), PlanEvidence.of(server), Optional.empty());
+        return new WithheldChange(removalAction(server), PlanEvidence.of(server), Optional.empty(), Optional.empty());
     }
 
     private static WithheldAction removalAction(ServerPlan server) {
@@ -67,12 +68,13 @@ public record WithheldChange(WithheldAction action, String why, Optional<Lowered
 
     /** Returns true if the server would lose weight for its latency, and not for errors or a slow start. */
     public boolean isForLatency() {
-        return action == WithheldAction.WEIGHTS && why.startsWith(ReducedWeight.SLOW);
+        return share.filter(reduced -> reduced.ground() == ReducedWeight.Ground.SLOW)
+                .isPresent();
     }
 
     /** Returns true if the server would lose weight because its requests fail. */
     public boolean isForErrors() {
-        return action == WithheldAction.WEIGHTS && why.startsWith(PlanEvidence.ERRORS);
+        return share.filter(ReducedWeight::isForErrors).isPresent();
     }
 
     /** Returns the change for a server's line in the status. */

@@ -126,8 +126,7 @@ final class DryRunObservationAccumulator {
     private String reason() {
         return millis(own)
                 .filter(_ -> change.isForLatency())
-                .flatMap(mean ->
-                        millis(others).map(rest -> Observation.LATENCY + mean + " ms, the others " + rest + " ms"))
+                .flatMap(mean -> millis(others).map(rest -> "latency " + mean + " ms, the others " + rest + " ms"))
                 .orElseGet(() -> PrintableText.line(change.why(), 200));
     }
 

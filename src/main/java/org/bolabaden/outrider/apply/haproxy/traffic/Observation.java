@@ -9,7 +9,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.haproxy.sync.WithheldChange.LoweredWeight;
 import org.bolabaden.outrider.apply.haproxy.sync.WithheldChange.WithheldAction;
-import org.bolabaden.outrider.health.weights.ReducedWeight;
 import org.bolabaden.outrider.support.json.SkipIfInvalidRecord;
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
@@ -47,7 +46,6 @@ public record Observation(
     // Earlier releases stored this text, which is untrue of a backend that is only watched.
     private static final String HAPROXY_WAS_FIRST = "HAProxy was first";
     private static final String BY_HAPROXY = "HAProxy took it out, and Outrider would not have done so sooner";
-    static final String LATENCY = "latency ";
 
     /** Finds the action of an entry that an earlier release has stored without one. */
     public Observation {
@@ -170,7 +168,7 @@ public record Observation(
     /** Returns true if the server would have lost weight for its latency, and not for errors. */
     @JsonIgnore
     public boolean isForLatency() {
-        return kind == Finding.SLOW && (why.startsWith(LATENCY) || why.startsWith(ReducedWeight.SLOW));
+        return kind == Finding.SLOW && latencyMs.isPresent();
     }
 
     public Instant until() {

@@ -13,13 +13,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.apply.render.text.ErrorText;
 import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.events.EventSink;
+import org.bolabaden.outrider.support.events.Fault;
+import org.bolabaden.outrider.support.events.Faults;
 import org.bolabaden.outrider.support.files.AtomicFile;
 import org.bolabaden.outrider.support.files.DurableDirectory;
+import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
 import org.bolabaden.outrider.support.files.FileContent;
 
 /**
@@ -30,12 +34,10 @@ import org.bolabaden.outrider.support.files.FileContent;
  */
 public final class OutputStateStore {
     private final Path directory;
-    private final EventSink events;
+    private final Faults faults;
     private final InstantSource clock;
     private final Map<Path, OutputState> unsaved = new HashMap<>();
-    private boolean refused;
-    private boolean refusedInRound;
-    private boolean savedInRound;
+    private final List<Fault> ofRound = new ArrayList<>();
 
     /**
      * Creates the store without touching the disk.
@@ -44,7 +46,7 @@ public final class OutputStateStore {
      */
     public OutputStateStore(Path directory, EventSink events, InstantSource clock) {
         this.directory = directory;
-        this.events = events;
+        this.faults = new Faults(events);
         this.clock = clock;
     }
 
@@ -67,7 +69,7 @@ public final class OutputStateStore {
             try {
                 FileContent.read(file).map(FileContent::text).ifPresent(texts::add);
             } catch (IOException unreadable) {
-                refuse("state_unreadable", file, unreadable);
+                refuse(OutputStateStore::damaged, file, unreadable);
             }
         }
         return texts;
@@ -88,7 +90,7 @@ public final class OutputStateStore {
         } catch (NoSuchFileException first) {
             return OutputState.NONE.history(OutputStateCodec.historyWithout(home));
         } catch (IOException unreadable) {
-            refuse("state_unreadable", home.resolve("record.json"), unreadable);
+            refuse(OutputStateStore::damaged, home.resolve("record.json"), unreadable);
             return OutputState.NONE.history(OutputStateCodec.historyWithout(home));
         }
     }
@@ -112,10 +114,10 @@ public final class OutputStateStore {
             makeHome(home);
             OutputStateCodec.write(home.resolve("record.json"), output, state);
             unsaved.remove(output);
-            savedInRound = true;
+
         } catch (IOException full) {
             unsaved.put(output, state);
-            refuse("state_not_written", home, full);
+            refuse(FailureReportingStateWriter::unwritten, home, full);
             forget(home.resolve("record.json"));
         }
     }
@@ -128,7 +130,7 @@ public final class OutputStateStore {
         try {
             Files.deleteIfExists(outdated);
         } catch (IOException readOnly) {
-            refuse("state_not_written", outdated, readOnly);
+            refuse(FailureReportingStateWriter::unwritten, outdated, readOnly);
         }
     }
 
@@ -170,7 +172,7 @@ public final class OutputStateStore {
             }
             return state.history(next.entries());
         } catch (IOException full) {
-            refuse("state_not_written", home, full);
+            refuse(FailureReportingStateWriter::unwritten, home, full);
             return state;
         }
     }
@@ -193,7 +195,7 @@ public final class OutputStateStore {
                         return Optional.of(new Kept(entry, content.get()));
                     }
                 } catch (IOException unreadable) {
-                    refuse("state_unreadable", home(output).resolve(entry.file()), unreadable);
+                    refuse(OutputStateStore::damaged, home(output).resolve(entry.file()), unreadable);
                 }
             }
         }
@@ -214,7 +216,7 @@ public final class OutputStateStore {
             AtomicFile.replace(file, FileContent.of(refusedText.text()).bytes());
             return Optional.of(file);
         } catch (IOException full) {
-            refuse("state_not_written", file, full);
+            refuse(FailureReportingStateWriter::unwritten, file, full);
             return Optional.empty();
         }
     }
@@ -224,7 +226,7 @@ public final class OutputStateStore {
         try {
             Files.deleteIfExists(rejected(output));
         } catch (IOException readOnly) {
-            refuse("state_not_written", rejected(output), readOnly);
+            refuse(FailureReportingStateWriter::unwritten, rejected(output), readOnly);
         }
     }
 
@@ -233,23 +235,15 @@ public final class OutputStateStore {
      * Waits for a process that holds the lock.
      */
     public <T> T withLock(Supplier<T> round) {
+        ofRound.clear();
         Optional<FileChannel> lock = lock();
-        savedInRound = false;
-        refusedInRound = lock.isEmpty();
         try {
             // Retry saving the state of outputs that could not be written to disk earlier.
             Map.copyOf(unsaved).forEach(this::save);
             return round.get();
         } finally {
-            recovered();
             lock.ifPresent(this::unlock);
-        }
-    }
-
-    private void recovered() {
-        if (refused && savedInRound && !refusedInRound) {
-            refused = false;
-            events.emit(Event.info("state_written").reason(directory + ": it is writable again"));
+            faults.set(ofRound);
         }
     }
 
@@ -270,7 +264,7 @@ public final class OutputStateStore {
                 return Optional.empty();
             }
         } catch (IOException full) {
-            refuse("state_not_written", directory, full);
+            refuse(FailureReportingStateWriter::unwritten, directory, full);
             return Optional.empty();
         }
     }
@@ -279,7 +273,7 @@ public final class OutputStateStore {
         try {
             lock.close();
         } catch (IOException broken) {
-            refuse("state_not_written", directory, broken);
+            refuse(FailureReportingStateWriter::unwritten, directory, broken);
         }
     }
 
@@ -304,14 +298,20 @@ public final class OutputStateStore {
         return dot < 1 ? "" : name.substring(dot);
     }
 
-    private void refuse(String event, Path file, IOException why) {
-        if (!refused) {
-            events.emit(Event.warn(event)
-                    .reason(file + ": " + ErrorText.reason(why)
-                            + "; the proxies' files are still written, but no history is kept and manual edits are"
-                            + " not noticed after a restart; check state_dir"));
-        }
-        refused = true;
-        refusedInRound = true;
+    private static Fault damaged(String why) {
+        return Fault.of(Event.warn("state_unreadable").reason(why));
+    }
+
+    private void refuse(Function<String, Fault> kind, Path file, IOException why) {
+        ofRound.add(
+                kind.apply(
+                        file + ": " + ErrorText.reason(why)
+                                + "; the proxies' files are still written, but no history is kept and manual edits are not noticed after a restart; check state_dir"));
+        faults.set(ofRound);
+    }
+
+    /** Returns true if the last round could not save all, so that another one is needed. */
+    public boolean isBehind() {
+        return faults.present().stream().anyMatch(fault -> fault.cause().isPresent());
     }
 }

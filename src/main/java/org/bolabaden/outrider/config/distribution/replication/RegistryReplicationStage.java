@@ -17,8 +17,12 @@ import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.load.LoadedRegistry;
 import org.bolabaden.outrider.config.registry.running.RegistryReloader;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.CauseKind;
 import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.events.EventSink;
+import org.bolabaden.outrider.support.events.Fault;
+import org.bolabaden.outrider.support.events.Faults;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
 import org.bolabaden.outrider.support.observe.TimerCoalescer;
@@ -41,7 +45,7 @@ public final class RegistryReplicationStage implements Stage {
     private final LocalRegistryVersion localVersion;
     private final RegistryVersionFetcher fetcher;
     private final PeriodicWorker worker;
-    private volatile Optional<String> fault = Optional.empty();
+    private final Faults faults;
 
     /**
      * Creates the stage without contacting any peer.
@@ -64,6 +68,7 @@ public final class RegistryReplicationStage implements Stage {
         this.peers = peers;
         this.reload = reload;
         this.events = events;
+        this.faults = new Faults(events);
         this.localVersion = localVersion;
         this.fetcher = new RegistryVersionFetcher(localVersion, peers);
         this.worker = new PeriodicWorker(
@@ -99,13 +104,6 @@ public final class RegistryReplicationStage implements Stage {
         return localVersion.text();
     }
 
-    /**
-     * Returns why this node lacks the fleet's newest version of the registry, or cannot share its own with its peers.
-     */
-    public Optional<String> fault() {
-        return fault;
-    }
-
     /** Does one iteration of the stage's work, and returns the pause until the next. */
     Duration iterate() throws InterruptedException {
         try {
@@ -116,7 +114,7 @@ public final class RegistryReplicationStage implements Stage {
                 finish();
                 noteReaders();
             }
-            fault = Optional.empty();
+            faults.clear();
             if (!fetcher.ignoresAny()) {
                 worker.mayRest();
             }
@@ -198,7 +196,7 @@ public final class RegistryReplicationStage implements Stage {
             Optional<PeerRegistryOverwriteResult> done =
                     localVersion.finish(reloader.running().settings());
             done.filter(one -> !one.from().hash().equals(one.to().hash())).ifPresent(one -> {
-                events.emit(Event.info("registry_fetched")
+                faults.endBy(Event.info("registry_fetched")
                         .change(one.from().hash(), one.to().hash())
                         .reason(one.reason()));
                 reportReturn(one.from());
@@ -210,10 +208,13 @@ public final class RegistryReplicationStage implements Stage {
     }
 
     private void failed(String why) {
-        if (!fault.equals(Optional.of(why))) {
-            events.emit(Event.warn("registry_fetch_failed").reason(why));
-        }
-        fault = Optional.of(why);
+        faults.set(Fault.of(Event.warn("registry_fetch_failed").reason(why))
+                .shownAs(Cause.of(
+                        CauseKind.EDITION,
+                        "",
+                        "services.yaml cannot be synchronised between the nodes",
+                        why,
+                        "Fix that error. 'outrider peers' shows which nodes run another version of the file.")));
     }
 
     @Override

@@ -6,9 +6,8 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
@@ -18,6 +17,9 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.events.EventSink;
+import org.bolabaden.outrider.support.events.Fault;
+import org.bolabaden.outrider.support.events.Faults;
+import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
 
 /**
  * Saves the registries that took effect on disk, as numbered generations. A start with broken files falls back on them,
@@ -33,20 +35,14 @@ public final class RegistryHistory {
     public static final int KEPT = 10;
 
     private static final String DIRECTORY = "registry";
-    private static final String NOT_WRITTEN = "state_not_written";
-    private static final String UNREADABLE = "state_unreadable";
     private static final String LOST_PIN =
             "an active rollback lasts only until Outrider restarts; delete pinned.json to end it, or roll back again";
 
     private final ConfigurationDirectory directory;
     private final SavedRegistryStore store;
-    private final EventSink events;
-    private final Map<String, String> lastWarnings = new ConcurrentHashMap<>();
-    // The registry whose write failed. Only the thread that calls keep uses this field.
-    private volatile Optional<Unkept> unsaved = Optional.empty();
-
-    /** A registry that took effect but could not be written to disk. */
-    private record Unkept(LoadedRegistry loaded, Instant since) {}
+    private final FailureReportingStateWriter generations;
+    private final FailureReportingStateWriter unpinning;
+    private final Faults damage;
 
     /**
      * Creates the history without reading or writing anything.
@@ -58,7 +54,11 @@ public final class RegistryHistory {
     public RegistryHistory(ConfigurationDirectory directory, Path stateDir, EventSink events) {
         this.directory = directory;
         this.store = new SavedRegistryStore(stateDir.resolve(DIRECTORY));
-        this.events = events;
+        this.generations = new FailureReportingStateWriter(
+                events, "if the files are invalid at the next start, Outrider cannot fall back to this services.yaml");
+        this.unpinning = new FailureReportingStateWriter(
+                events, "the rollback has ended, but reverting services.yaml would reactivate it");
+        this.damage = new Faults(events);
     }
 
     /** Returns the file by which another process pins a generation. A change of this file requires a new load. */
@@ -71,38 +71,14 @@ public final class RegistryHistory {
      * generations. If the write fails, only the saved copy is lost.
      */
     public void keep(LoadedRegistry loaded, Instant since) {
-        try {
+        generations.keep(() -> {
             List<Stored> own = ownGenerations();
             if (own.isEmpty()
                     || !own.getFirst().version().equals(loaded.registry().version())) {
                 store.add(loaded, since, directory.location());
                 deleteOldest();
             }
-            unsaved = Optional.empty();
-            if (lastWarnings.remove(NOT_WRITTEN) != null) {
-                events.emit(Event.info("state_written")
-                        .reason(store.directory() + " is writable again, and the running version of"
-                                + " services.yaml is now saved in it"));
-            }
-        } catch (IOException refused) {
-            unsaved = Optional.of(new Unkept(loaded, since));
-            warn(
-                    NOT_WRITTEN,
-                    refused,
-                    "if the files are invalid at the next start, Outrider cannot fall back to this services.yaml");
-        }
-    }
-
-    /**
-     * Saves the registry again if its last write failed. As with {@link #keep}, only one process at a time may call it.
-     */
-    public void retryFailedWrite() {
-        unsaved.ifPresent(missing -> keep(missing.loaded(), missing.since()));
-    }
-
-    /** Returns true if the last write to disk failed. Any thread may call it. */
-    boolean hasFailedWrite() {
-        return unsaved.isPresent();
+        });
     }
 
     /** Returns the saved generations, the newest first. The list is empty if there are none or they cannot be read. */
@@ -139,7 +115,7 @@ public final class RegistryHistory {
         if (found.isEmpty()) {
             IOException gone =
                     new IOException("the rollback's version " + pin.generation() + " is missing from state_dir");
-            warn(UNREADABLE, gone, LOST_PIN);
+            warn(gone, LOST_PIN);
         }
         return found;
     }
@@ -188,22 +164,20 @@ public final class RegistryHistory {
 
     /** Ends a rollback, if there is one, so that the files take effect again. */
     public void unpin() {
-        try {
-            Files.deleteIfExists(pinFile());
-        } catch (IOException refused) {
-            warn(
-                    NOT_WRITTEN,
-                    refused,
-                    "the rollback has ended, but pinned.json remains in this directory; delete it,"
-                            + " or reverting services.yaml would reactivate the rollback");
-        }
+        RollbackPinFile ended = pin().orElse(null);
+        // An operator may roll back again before the deletion is repeated.
+        unpinning.keep(() -> {
+            if (Objects.equals(ended, pin().orElse(null))) {
+                Files.deleteIfExists(pinFile());
+            }
+        });
     }
 
     private Optional<RollbackPinFile> pin() {
         try {
             return RollbackPinFile.read(pinFile());
         } catch (IOException damaged) {
-            warn(UNREADABLE, damaged, LOST_PIN);
+            warn(damaged, LOST_PIN);
             return Optional.empty();
         }
     }
@@ -214,12 +188,9 @@ public final class RegistryHistory {
             if (registry.version().equals(stored.version())) {
                 return Optional.of(new LastGoodRegistry(registry, stored.since()));
             }
-            warn(
-                    UNREADABLE,
-                    new IOException(stored.at() + " was changed"),
-                    "this saved version of" + " services.yaml is skipped");
+            warn(new IOException(stored.at() + " was changed"), "this saved version of" + " services.yaml is skipped");
         } catch (ConfigurationException damaged) {
-            warn(UNREADABLE, new IOException(damaged.getMessage()), "this saved version of services.yaml is skipped");
+            warn(new IOException(damaged.getMessage()), "this saved version of services.yaml is skipped");
         }
         return Optional.empty();
     }
@@ -228,7 +199,7 @@ public final class RegistryHistory {
         try {
             return ownGenerations();
         } catch (IOException unreadable) {
-            warn(UNREADABLE, unreadable, "going on without the earlier versions of services.yaml");
+            warn(unreadable, "going on without the earlier versions of services.yaml");
             return List.of();
         }
     }
@@ -249,11 +220,9 @@ public final class RegistryHistory {
         }
     }
 
-    private void warn(String event, IOException fault, String consequence) {
+    private void warn(IOException fault, String consequence) {
         String text = store.directory() + ": " + reason(fault) + "; " + consequence;
-        if (!text.equals(lastWarnings.put(event, text))) {
-            events.emit(Event.warn(event).reason(text));
-        }
+        damage.set(Fault.of(Event.warn("state_unreadable").about(text).reason(text)));
     }
 
     private static String reason(IOException fault) {

@@ -22,14 +22,13 @@ import org.bolabaden.outrider.config.registry.running.RegistryReloadDecision.Rea
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.support.events.EventSink;
-import org.bolabaden.outrider.support.files.FailedWriteRetrier;
 
 /**
  * Holds the registry in force, which is the last one that could take effect. It reads the files and carries out the
  * {@link RegistryReloadDecision}. {@link RegistryHistory} saves the registries, and {@link ConfigurationEvents} reports
  * what happened.
  */
-public final class RegistryReloader implements FailedWriteRetrier {
+public final class RegistryReloader {
     // An edit counts as the undoing of the last one if it follows within this time.
     private static final Duration UNDO_WINDOW = Duration.ofMinutes(10);
 
@@ -250,18 +249,6 @@ public final class RegistryReloader implements FailedWriteRetrier {
         configEvents.taken(present.map(Configuration::registry), registry, changed);
         disk.execute(() -> history.keep(reading.loaded(), since));
         return new Configuration(reading.settings(), registry, since);
-    }
-
-    @Override
-    public boolean hasFailedWrite() {
-        return history.hasFailedWrite();
-    }
-
-    @Override
-    public void retryFailedWrite() {
-        if (history.hasFailedWrite()) {
-            disk.execute(history::retryFailedWrite);
-        }
     }
 
     // The history has its own thread: flushing a hundred files takes about 400 ms, and a new registry must not wait for

@@ -155,9 +155,7 @@ final class HopProber implements AutoCloseable {
         snapshot = next;
         if (other) {
             changed.run();
-        }
-        if (other || stateWriter.isBehind()) {
-            stateWriter.write(() -> file.write(next));
+            stateWriter.keep(() -> file.write(next));
         }
     }
 

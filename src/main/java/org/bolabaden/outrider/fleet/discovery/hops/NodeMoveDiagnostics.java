@@ -24,27 +24,27 @@ public final class NodeMoveDiagnostics {
     }
 
     private static Cause renamed(NodeName former, NodeName name, Instant since) {
-        return Cause.ofConfiguration(
-                CauseKind.MOVE,
-                former.value(),
-                name + " was renamed in services.yaml, but still uses its former name " + former,
-                "services.yaml has " + name + " at the address of " + former
-                        + ", but the host at that address does not answer to the new name yet",
-                "Copy this services.yaml to the renamed host, write 'node: " + name
-                        + "' into its watcher.yaml, and restart its Outrider.",
-                since);
+        return Cause.of(
+                        CauseKind.MOVE,
+                        former.value(),
+                        name + " was renamed in services.yaml, but still uses its former name " + former,
+                        "services.yaml has " + name + " at the address of " + former
+                                + ", but the host at that address does not answer to the new name yet",
+                        "Copy this services.yaml to the renamed host, write 'node: " + name
+                                + "' into its watcher.yaml, and restart its Outrider.")
+                .began(since);
     }
 
     private static Cause moved(NodeName node, Instant since) {
-        return Cause.ofConfiguration(
-                CauseKind.MOVE,
-                node.value(),
-                node + " is still reached at its former address",
-                "the node's new Traefik URL does not answer, or does not match its address in services.yaml;"
-                        + " the former address is used for "
-                        + NodeMoves.MAX_HOLD.toMinutes() + " minutes at the most",
-                "Give all nodes the same services.yaml, and check the Traefik URL (discovery.edge) in watcher.yaml"
-                        + " on " + node + ".",
-                since);
+        return Cause.of(
+                        CauseKind.MOVE,
+                        node.value(),
+                        node + " is still reached at its former address",
+                        "the node's new Traefik URL does not answer, or does not match its address in services.yaml;"
+                                + " the former address is used for "
+                                + NodeMoves.MAX_HOLD.toMinutes() + " minutes at the most",
+                        "Give all nodes the same services.yaml, and check the Traefik URL (discovery.edge) in watcher.yaml"
+                                + " on " + node + ".")
+                .began(since);
     }
 }

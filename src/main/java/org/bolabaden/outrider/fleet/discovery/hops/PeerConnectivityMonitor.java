@@ -15,7 +15,8 @@ import org.bolabaden.outrider.fleet.discovery.connectivity.TraefikReachabilityMo
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.events.EventSink;
-import org.bolabaden.outrider.support.events.FaultTracker;
+import org.bolabaden.outrider.support.events.Fault;
+import org.bolabaden.outrider.support.events.Faults;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.jspecify.annotations.Nullable;
 
@@ -28,8 +29,7 @@ public final class PeerConnectivityMonitor implements AutoCloseable {
     private final HopProber prober;
     private final BrokenPeerLinkDetector linkDetector;
     private final DeadNodeDetector deadDetector;
-    private final EventSink events;
-    private final FaultTracker<NodeName> slow = new FaultTracker<>();
+    private final Faults slow;
 
     private @Nullable HopChoices followed;
 
@@ -57,7 +57,7 @@ public final class PeerConnectivityMonitor implements AutoCloseable {
             EventSink events,
             InstantSource clock) {
         this.reachability = reachability;
-        this.events = events;
+        this.slow = new Faults(events);
         this.prober =
                 new HopProber(configured, routesByNode, stateDirectory, restored.key(), reachability, changed, events);
         this.linkDetector = new BrokenPeerLinkDetector(restored.links(), reachability, changed);
@@ -94,21 +94,12 @@ public final class PeerConnectivityMonitor implements AutoCloseable {
             linkDetector.follow(new HopProbeTargets(choices).linked());
         }
         followed = choices;
-        reportSlowEdges();
-    }
-
-    private void reportSlowEdges() {
-        FaultTracker.Changes<NodeName> changes =
-                slow.update(reachability.rateLimiters().slow());
-        changes.begun()
-                .forEach(node -> events.emit(Event.warn("traefik_slow")
+        slow.set(reachability.rateLimiters().slow().stream()
+                .map(node -> Fault.of(Event.warn("traefik_slow")
                         .backend(node)
                         .reason("Traefik on " + node
-                                + " is slow to answer new connections, so Outrider probes it less often")));
-        changes.ended()
-                .forEach(node -> events.emit(Event.info("traefik_slow_ended")
-                        .backend(node)
-                        .reason("Traefik on " + node + " responds in time again")));
+                                + " is slow to answer new connections, so Outrider probes it less often")))
+                .toList());
     }
 
     /** Returns the thread of the hop tests, which the caller starts. */

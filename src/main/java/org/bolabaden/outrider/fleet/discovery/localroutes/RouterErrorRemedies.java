@@ -145,10 +145,9 @@ public record RouterErrorRemedies(
                                 + " the label, with the key 'users'."))
                 .or(() -> named(NO_TRANSPORT, errors)
                         .map(RouterErrorRemedies::withoutProvider)
-                        .map(name -> "Labels cannot define a serversTransport. Define " + name
-                                + " under serversTransports in a file of Traefik's dynamic directory, and refer"
-                                + " to it as "
-                                + name + "@file."))
+                        .map(name -> "Define " + name
+                                + " under serversTransports in a file of Traefik's dynamic directory, and refer to it as "
+                                + name + "@file. Labels cannot define a serversTransport."))
                 .or(() -> named(NO_PLUGIN, errors)
                         .map(plugin -> "Add the plugin " + plugin
                                 + " to Traefik's static configuration, and restart Traefik."))
@@ -187,9 +186,9 @@ public record RouterErrorRemedies(
         return switch (containers.size()) {
             case 0 -> Optional.empty();
             case 1 ->
-                Optional.of(
-                        "Traefik ignores " + containers.getFirst() + ", whose labels define " + name
-                                + ". That container must have traefik.enable=true, a port, no unknown label, and pass its health check.");
+                Optional.of("Give " + containers.getFirst()
+                        + " traefik.enable=true, a port, no unknown label and a passing health check. Its labels define "
+                        + name + ", and Traefik ignores it.");
             default ->
                 Optional.of("The labels of "
                         + String.join(", ", containers.stream().limit(MAX_NAMED).toList()) + " define " + name
@@ -203,13 +202,13 @@ public record RouterErrorRemedies(
                 .filter(name -> withoutProvider(name).equalsIgnoreCase(withoutProvider(missing)))
                 .findFirst();
         if (meant.isPresent() && router.middlewares().contains(missing)) {
-            return "Traefik's name for that middleware is " + meant.get() + ". "
-                    + set(
+            return set(
                             router,
                             "middlewares",
                             router.middlewares().stream()
                                     .map(name -> name.equals(missing) ? meant.get() : name)
-                                    .collect(Collectors.joining(",")));
+                                    .collect(Collectors.joining(",")))
+                    + " Traefik's name for that middleware is " + meant.get() + ".";
         }
         String defined = missing.endsWith("@" + LabelConfigParser.PROVIDER)
                 ? "by the labels of a running container that has traefik.enable=true"
@@ -230,7 +229,7 @@ public record RouterErrorRemedies(
                 .limit(MAX_NAMED)
                 .toList();
         if (unused.size() == 1) {
-            return "No router uses the service " + unused.getFirst() + ". " + set(router, "service", unused.getFirst());
+            return set(router, "service", unused.getFirst()) + " No router uses that service.";
         }
         return "Define the service " + withoutProvider(missing) + ", or correct its name in " + place(router, "service")
                 + (unused.isEmpty() ? "." : ". No router uses " + String.join(", ", unused) + ".");

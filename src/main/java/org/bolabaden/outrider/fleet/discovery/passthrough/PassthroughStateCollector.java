@@ -100,7 +100,7 @@ public final class PassthroughStateCollector implements AutoCloseable {
         }
         PassthroughStateFile.Content next = routing.toStore();
         boolean other = !next.equals(stored);
-        if ((other || stateWriter.isBehind()) && stateWriter.write(() -> file.write(next))) {
+        if ((other || stateWriter.fault().isPresent()) && stateWriter.write(() -> file.write(next))) {
             stored = next;
             return other;
         }

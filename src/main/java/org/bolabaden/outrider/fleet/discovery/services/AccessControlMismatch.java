@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.fleet.discovery.services;
 
-import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -41,14 +40,13 @@ public record AccessControlMismatch(FleetWideRoute route) {
                         .reason(one.what() + ". " + REMEDY));
     }
 
-    public Cause cause(Instant now) {
-        return Cause.ofConfiguration(
+    public Cause cause() {
+        return Cause.of(
                 CauseKind.GUARDS,
                 route.name().value(),
                 "the copies of " + route.route().host() + " may let in different clients",
                 what(),
-                REMEDY,
-                now);
+                REMEDY);
     }
 
     private String what() {

@@ -4,14 +4,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
 import org.bolabaden.outrider.support.events.Event;
-import org.bolabaden.outrider.support.events.FaultTracker;
+import org.bolabaden.outrider.support.events.Fault;
 import org.bolabaden.outrider.support.observe.TraefikRuleRedactor;
 
 /** Makes the events for changes of the routes that all nodes share. Pure. */
@@ -32,16 +34,6 @@ public final class RouteEvents {
                                 + TraefikRuleRedactor.of(route.route().rule())
                                 + ", so all nodes now accept its requests"));
             }
-            List<NodeName> contesting = route.contesting();
-            List<NodeName> contestingBefore =
-                    was.map(FleetWideRoute::contesting).orElse(List.of());
-            if (!contesting.isEmpty() && !contesting.equals(contestingBefore)) {
-                events.add(Event.warn("route_contested").service(name).reason(contest(route)));
-            } else if (contesting.isEmpty() && !contestingBefore.isEmpty()) {
-                events.add(Event.info("route_settled")
-                        .service(name)
-                        .reason("the conflict is over: all nodes" + " with this route run the same application"));
-            }
         });
         return events;
     }
@@ -49,7 +41,8 @@ public final class RouteEvents {
     /** Returns {@code route_moved} for each host that has newly passed from a dead node to a living one. */
     public static List<Event> moved(List<RejectedHostNameClaim> before, List<RejectedHostNameClaim> after) {
         Map<String, String> replaced = replaced(after);
-        return FaultTracker.Changes.between(replaced(before).keySet(), replaced.keySet()).begun().stream()
+        replaced.keySet().removeAll(replaced(before).keySet());
+        return replaced.keySet().stream()
                 .map(host -> Event.warn("route_moved").service(host).reason(replaced.getOrDefault(host, "")))
                 .toList();
     }
@@ -58,7 +51,17 @@ public final class RouteEvents {
         return refused.stream()
                 .filter(refusal -> refusal.kind() == RejectedHostNameClaim.Kind.REPLACED)
                 .collect(Collectors.toMap(
-                        refusal -> refusal.claim().host().text(), RejectedHostNameClaim::reason, (first, _) -> first));
+                        refusal -> refusal.claim().host().text(),
+                        RejectedHostNameClaim::reason,
+                        (first, _) -> first,
+                        TreeMap::new));
+    }
+
+    public static Stream<Fault> contests(List<FleetWideRoute> routes) {
+        return routes.stream()
+                .filter(route -> !route.contesting().isEmpty())
+                .map(route -> Fault.of(
+                        Event.warn("route_contested").service(route.name()).reason(contest(route))));
     }
 
     private static String contest(FleetWideRoute route) {

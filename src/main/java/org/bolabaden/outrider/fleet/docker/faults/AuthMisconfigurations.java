@@ -223,16 +223,12 @@ final class AuthMisconfigurations {
     }
 
     private Cause note(String subject, String title, String why, String remedy) {
-        return new Cause(
-                CauseKind.LOGIN,
-                PrintableText.line(subject, MAX),
-                Condition.WELL,
-                PrintableText.line(title, MAX),
-                "",
-                PrintableText.line(why, MAX),
-                PrintableText.line(remedy, MAX),
-                now,
-                Cause.About.CONFIGURATION,
-                List.of());
+        return Cause.of(
+                        CauseKind.LOGIN,
+                        PrintableText.line(subject, MAX),
+                        PrintableText.line(title, MAX),
+                        PrintableText.line(why, MAX),
+                        PrintableText.line(remedy, MAX))
+                .as(Condition.WELL);
     }
 }

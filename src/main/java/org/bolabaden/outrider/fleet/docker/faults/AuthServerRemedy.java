@@ -65,24 +65,24 @@ public record AuthServerRemedy(List<Container> running, TraefikConfig traefik, O
             return Optional.empty();
         }
         if (isTraefikInDockersNetwork()) {
-            return server.map(one -> "Traefik can resolve " + name
-                    + " only if both containers share a Docker network. Compare their 'networks:', and"
-                    + " check that the auth"
+            return server.map(one -> "Put Traefik and " + name
+                    + " on one Docker network, so that it can resolve that name. Check that the auth"
                     + " server listens at port "
                     + port + ".");
         }
-        String unknown = "Traefik is in the host's network, where Docker does not resolve the name " + name + ". ";
+        String unknown = " Traefik is in the host's network, where Docker does not resolve the name " + name + ".";
         if (name.equals(DOCKERS_HOST) || server.filter(Container::onHost).isPresent()) {
             return Optional.of(
-                    unknown + change(auth, address, atNode(port)) + " The auth server must listen at that address.");
+                    change(auth, address, atNode(port)) + " The auth server must listen at that address." + unknown);
         }
         Optional<String> published = server.flatMap(one -> published(one, port));
         if (published.isPresent()) {
-            return Optional.of(unknown + change(auth, address, published.get()));
+            return Optional.of(change(auth, address, published.get()) + unknown);
         }
         String at = server.isPresent() ? atNode(freePort(port)) : "PRIVATE_ADDRESS:" + freePort(port);
-        return Optional.of(unknown + "Write " + ComposePortsLine.line(at, port) + " into the Compose file of " + name
-                + (server.isPresent() ? ". " : ", with the address of its node. ") + change(auth, address, at));
+        return Optional.of("Write " + ComposePortsLine.line(at, port) + " into the Compose file of " + name
+                + (server.isPresent() ? ". " : ", with the address of its node. ") + change(auth, address, at)
+                + unknown);
     }
 
     private boolean isTraefikInDockersNetwork() {

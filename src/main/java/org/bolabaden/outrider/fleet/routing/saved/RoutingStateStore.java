@@ -103,8 +103,8 @@ public final class RoutingStateStore {
 
     /** Writes the holders alone, if they have changed. */
     public void save(StoredHolders next) {
-        if (!next.equals(writtenHolders) || holders.isBehind()) {
-            holders.write(() -> HoldersFile.write(stateDirectory, next));
+        if (!next.equals(writtenHolders)) {
+            holders.keep(() -> HoldersFile.write(stateDirectory, next));
         }
         writtenHolders = next;
     }
@@ -112,20 +112,20 @@ public final class RoutingStateStore {
     /** Writes each file that has changed, or whose last write failed. */
     public void save(SavedRouting next) {
         save(next.holders());
-        if (!next.labels().equals(written.labels()) || labels.isBehind()) {
-            labels.write(() -> SavedContainerLabelsFile.write(stateDirectory, next.labels()));
+        if (!next.labels().equals(written.labels())) {
+            labels.keep(() -> SavedContainerLabelsFile.write(stateDirectory, next.labels()));
         }
-        if (!Objects.equals(next.routes(), written.routes()) || routes.isBehind()) {
-            routes.write(() -> NodeRoutesFile.in(stateDirectory).write(next.routes()));
+        if (!Objects.equals(next.routes(), written.routes())) {
+            routes.keep(() -> NodeRoutesFile.in(stateDirectory).write(next.routes()));
         }
-        if (!Objects.equals(next.containers(), written.containers()) || containers.isBehind()) {
-            containers.write(() -> next.containers().write(stateDirectory));
+        if (!Objects.equals(next.containers(), written.containers())) {
+            containers.keep(() -> next.containers().write(stateDirectory));
         }
-        if (!Objects.equals(next.owners(), written.owners()) || owners.isBehind()) {
-            owners.write(() -> next.owners().write(stateDirectory));
+        if (!Objects.equals(next.owners(), written.owners())) {
+            owners.keep(() -> next.owners().write(stateDirectory));
         }
-        if (!Objects.equals(next.gone(), written.gone()) || gone.isBehind()) {
-            gone.write(() -> GoneFile.write(stateDirectory, next.gone()));
+        if (!Objects.equals(next.gone(), written.gone())) {
+            gone.keep(() -> GoneFile.write(stateDirectory, next.gone()));
         }
         written = next;
     }

@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.fleet.routing.services;
 
-import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -109,27 +108,27 @@ public record PassthroughService(Service service, PassthroughCopies copies) impl
     }
 
     /** Returns the cause if this node's copy serves beside the one that has the turn. */
-    public Optional<Cause> outOfTurn(Instant now) {
+    public Optional<Cause> outOfTurn() {
         return copies.outOfTurn()
                 .map(why -> Cause.ofService(
                         CauseKind.COPIES,
                         service.name().value(),
                         copies.name().host() + " may be served by two copies at a time",
                         why,
-                        "Stop one of the copies, or fix the reported routing problem.",
-                        now));
+                        "Stop one of the copies, or fix the reported routing problem."));
     }
 
     /** Returns the cause if no node has all paths of the host. */
-    public Optional<Cause> split(Instant now) {
+    public Optional<Cause> split() {
         return copies.split()
-                .map(why -> Cause.ofService(
-                        CauseKind.SPLIT_HOST,
-                        service.name().value(),
-                        "the paths of " + copies.name().host() + " are served by different nodes",
-                        why + "; with client certificates, the whole TLS connection goes to one node, whatever the"
-                                + " path",
-                        "Run all containers of this host on the same nodes, or give each part a host name of its own.",
-                        now));
+                .map(
+                        why -> Cause.ofService(
+                                CauseKind.SPLIT_HOST,
+                                service.name().value(),
+                                "the paths of " + copies.name().host() + " are served by different nodes",
+                                why
+                                        + "; with client certificates, the whole TLS connection goes to one node, whatever the"
+                                        + " path",
+                                "Run all containers of this host on the same nodes, or give each part a host name of its own."));
     }
 }

@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.fleet.routing.services;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,7 +19,7 @@ import org.bolabaden.outrider.support.events.Condition;
 /** Tells what stays private until an owner writes a line, and which sites are down here for that reason. Pure. */
 public record PrivateSiteCauses(FleetExposure exposure, Registry running, Map<NodeName, NodeRoutes> routes) {
 
-    public Stream<Cause> all(Instant now) {
+    public Stream<Cause> all() {
         Map<ClosedByDefault, List<String>> down = new LinkedHashMap<>();
         exposure.byNode().keySet().stream()
                 .filter(node ->
@@ -33,9 +32,9 @@ public record PrivateSiteCauses(FleetExposure exposure, Registry running, Map<No
         return Stream.concat(
                 down.entrySet().stream()
                         .map(one -> one.getKey()
-                                .note(now)
+                                .note()
                                 .as(one.getValue().isEmpty() ? Condition.WELL : Condition.DOWN, one.getValue())),
-                routes.keySet().stream().flatMap(this::furtherPorts).map(closed -> closed.note(now)));
+                routes.keySet().stream().flatMap(this::furtherPorts).map(closed -> closed.note()));
     }
 
     private Stream<ClosedByDefault> furtherPorts(NodeName owner) {

@@ -10,7 +10,6 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.support.events.Cause;
 import org.bolabaden.outrider.support.events.CauseKind;
-import org.bolabaden.outrider.support.events.Condition;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.jspecify.annotations.Nullable;
 
@@ -50,22 +49,19 @@ record FailoverRisk(
     Cause cause(ServiceName service, Instant since) {
         if (subject.equals(WriteRefusalDiagnosis.SUBJECT)) {
             return Cause.ofOutage(
-                    CauseKind.WRITES_REFUSED, service.value(), title, why, remedy, since, List.of(service.value()));
+                            CauseKind.WRITES_REFUSED, service.value(), title, why, remedy, List.of(service.value()))
+                    .began(since);
         }
-        return new Cause(
-                CauseKind.FAILOVER,
-                service + " " + subject,
-                Condition.TROUBLE,
-                title,
-                subject.equals(StalledFailoverDiagnosis.SUBJECT) ? "" : "the next failover of " + service + " may fail",
-                why,
-                remedy,
-                since,
-                new Cause.About(
+        return Cause.of(CauseKind.FAILOVER, service + " " + subject, title, why, remedy)
+                .effect(
+                        subject.equals(StalledFailoverDiagnosis.SUBJECT)
+                                ? ""
+                                : "the next failover of " + service + " may fail")
+                .about(new Cause.About(
                         Optional.empty(),
                         Optional.of(service.value()),
-                        backend.map(id -> id.endpoint().toString())),
-                List.of());
+                        backend.map(id -> id.endpoint().toString())))
+                .began(since);
     }
 
     /** Lists addresses in a sentence. */

@@ -195,8 +195,9 @@ record ReplicaRisks(FailoverReadiness readiness, Endpoint primary) {
                 "the replica at " + replica + " announces another address",
                 "the primary and the Sentinels know a replica at " + FailoverRisk.list(unlisted)
                         + ", which is not a backend of the service",
-                "Send 'CONFIG SET replica-announce-ip " + replica.host() + "', 'CONFIG SET replica-announce-port "
-                        + replica.port() + "', 'CONFIG REWRITE' and 'CLIENT KILL TYPE master' to " + replica + "."));
+                "Have " + replica + " announce its own address. Send it 'CONFIG SET replica-announce-ip "
+                        + replica.host() + "', 'CONFIG SET replica-announce-port " + replica.port()
+                        + "', 'CONFIG REWRITE' and 'CLIENT KILL TYPE master'."));
     }
 
     /**

@@ -78,7 +78,7 @@ record StalledFailoverDiagnosis(FailoverReadiness readiness) {
                                 "Sentinels are in TILT mode",
                                 "a process pause or a clock jump has caused TILT at " + FailoverRisk.list(tilted)
                                         + "; a Sentinel in TILT mode does not mark a primary as down",
-                                "TILT ends 30 s after the last pause. If it lasts, look at the load, the disk, the name server and the clock there."));
+                                "Look at the load, the disk, the name server and the clock there. TILT ends 30 s after the last pause."));
     }
 
     private Optional<Obstacle> tooFewVotes(SentinelFailoverReadiness sentinel) {

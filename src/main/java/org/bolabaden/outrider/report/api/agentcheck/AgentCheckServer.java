@@ -14,6 +14,8 @@ import org.bolabaden.outrider.health.drain.DrainManager;
 import org.bolabaden.outrider.plan.LatestPlan;
 import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.events.EventSink;
+import org.bolabaden.outrider.support.events.Fault;
+import org.bolabaden.outrider.support.events.RetriedStep;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
@@ -31,15 +33,25 @@ public final class AgentCheckServer implements AutoCloseable {
     private final Function<String, Optional<String>> replies;
     private final NetServer server;
 
-    private AgentCheckServer(Vertx vertx, Function<String, Optional<String>> replies) {
+    private final RetriedStep listening;
+
+    private AgentCheckServer(Vertx vertx, Endpoint at, EventSink events, Function<String, Optional<String>> replies) {
         this.vertx = vertx;
         this.replies = replies;
         this.server = vertx.createNetServer(
                         new NetServerOptions().setIdleTimeout(IDLE_SECONDS).setIdleTimeoutUnit(TimeUnit.SECONDS))
                 .connectHandler(this::accept);
+        this.listening = new RetriedStep(
+                events,
+                () -> server.listen(at.port(), at.host()).toCompletionStage(),
+                taken -> Fault.ofPart(
+                        Event.warn("agent_check_failed")
+                                .reason("api.agent_check: cannot listen on " + at + ": " + taken.getMessage()),
+                        "agent checks are not answered",
+                        "Free that port."));
     }
 
-    /** Starts to listen. If the port is taken, an event reports it and the rest of the sidecar carries on. */
+    /** Starts to listen. If the port is taken, the rest of the sidecar carries on. */
     public static AgentCheckServer start(
             Vertx vertx,
             Endpoint listen,
@@ -47,16 +59,12 @@ public final class AgentCheckServer implements AutoCloseable {
             LatestPlan plans,
             DrainManager drains,
             EventSink events) {
-        AgentCheckServer check = new AgentCheckServer(
+        return new AgentCheckServer(
                 vertx,
+                listen,
+                events,
                 request -> AgentCheckReply.to(
                         request, configuration.settings().node(), plans.expected(), drains.inForce()));
-        check.server
-                .listen(listen.port(), listen.host())
-                .onFailure(taken -> events.emit(Event.warn("agent_check_failed")
-                        .reason("api.agent_check: cannot listen on " + listen + ": " + taken.getMessage()
-                                + "; free that port and restart Outrider")));
-        return check;
     }
 
     private void accept(NetSocket socket) {
@@ -80,6 +88,7 @@ public final class AgentCheckServer implements AutoCloseable {
 
     @Override
     public void close() {
+        listening.close();
         server.close();
     }
 }

@@ -12,6 +12,7 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.drain.DrainManager;
+import org.bolabaden.outrider.health.drain.DrainPurpose;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.operate.DrainedSessions;
 import org.bolabaden.outrider.plan.Routing;
@@ -45,7 +46,7 @@ public final class DrainsJson {
      *
      * @param target a node, a service, or {@code service/host:port}
      * @param kind {@code node}, {@code service} or {@code backend}
-     * @param reason the drain's purpose; absent if none was given
+     * @param reason why it was made; absent if none was given
      * @param until when the drain expires; absent if it does not
      * @param forced whether it holds even if no other backend can serve
      * @param by the node on which it was made
@@ -57,6 +58,7 @@ public final class DrainsJson {
      *     to that request
      * @param closes the maintenance page that clients get; absent unless a site is drained by its name
      * @param dryRun present if this node is in a dry run, so that the drain moves no client in its HAProxy
+     * @param purpose absent unless Outrider has made it itself
      */
     public record Drain(
             String target,
@@ -71,7 +73,8 @@ public final class DrainsJson {
             List<DrainThere> peers,
             Optional<List<String>> warnings,
             Optional<ClosedSite> closes,
-            Optional<Boolean> dryRun) {
+            Optional<Boolean> dryRun,
+            Optional<DrainPurpose> purpose) {
 
         public Drain warning(List<String> all) {
             return new Drain(
@@ -87,7 +90,8 @@ public final class DrainsJson {
                     peers,
                     Optional.of(all).filter(some -> !some.isEmpty()),
                     closes,
-                    dryRun);
+                    dryRun,
+                    purpose);
         }
     }
 
@@ -176,6 +180,7 @@ public final class DrainsJson {
                 drain.closure()
                         .map(closure -> new ClosedSite(
                                 closure.site(), closure.message(), closed.flatMap(serviceDetails::bypass))),
-                Optional.of(true).filter(_ -> configuration.settings().haproxy().observed()));
+                Optional.of(true).filter(_ -> configuration.settings().haproxy().observed()),
+                Optional.of(drain.purpose()).filter(own -> !own.equals(DrainPurpose.NONE)));
     }
 }

@@ -19,6 +19,8 @@ import org.bolabaden.outrider.support.events.CauseKind;
 import org.bolabaden.outrider.support.events.Condition;
 import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.events.EventSink;
+import org.bolabaden.outrider.support.events.Fault;
+import org.bolabaden.outrider.support.events.Faults;
 import org.bolabaden.outrider.support.http.VertxHttpClient;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.bolabaden.outrider.support.time.Deadline;
@@ -40,18 +42,16 @@ public final class HeartbeatSender implements Stage {
 
     private final VertxHttpClient http;
     private final BooleanSupplier serves;
-    private final EventSink events;
+    private final Faults failure;
     private final Duration period;
     private final PeriodicWorker worker;
     private volatile Optional<HeartbeatSettings> settings = Optional.empty();
     private boolean working;
-    // Only the worker's thread uses this field.
-    private int failures;
 
     public HeartbeatSender(Vertx vertx, BooleanSupplier serves, EventSink events, Duration period) {
         this.http = new VertxHttpClient(vertx, DEADLINE, MAX_READ);
         this.serves = serves;
-        this.events = events;
+        this.failure = new Faults(events);
         this.period = period;
         this.worker = new PeriodicWorker(
                 "heartbeat",
@@ -93,28 +93,19 @@ public final class HeartbeatSender implements Stage {
     private Duration iterate() throws InterruptedException {
         Deadline next = Deadline.after(period);
         Optional<HeartbeatSettings> desired = settings;
-        if (desired.isEmpty()) {
-            recover("watcher.yaml no longer has a heartbeat");
-        } else if (!serves.getAsBoolean()) {
+        if (desired.isPresent() && !serves.getAsBoolean()) {
             return Collections.min(List.of(period, WHILE_NOT_SERVING));
-        } else {
-            call(desired.get()).ifPresentOrElse(this::fail, () -> recover("the monitor takes the heartbeat"));
         }
+        failure.set(desired.isEmpty() ? Optional.empty() : call(desired.get()).map(HeartbeatSender::fault));
         return next.remaining();
     }
 
-    private void fail(String why) {
-        if (++failures == REPORTED_AT) {
-            events.emit(
-                    Event.warn("heartbeat_failed").reason(REPORTED_AT + " calls in a row failed, the last: " + why));
-        }
-    }
-
-    private void recover(String why) {
-        if (failures >= REPORTED_AT) {
-            events.emit(Event.info("heartbeat_recovered").reason(why));
-        }
-        failures = 0;
+    private static Fault fault(String why) {
+        return Fault.ofPart(
+                        Event.warn("heartbeat_failed").reason(REPORTED_AT + " calls in a row failed, the last: " + why),
+                        "the outside monitor gets no heartbeat from this node",
+                        "Correct 'heartbeat:' in watcher.yaml, or let this node reach the monitor.")
+                .inARow(REPORTED_AT);
     }
 
     /**

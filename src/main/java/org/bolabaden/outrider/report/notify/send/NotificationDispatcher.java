@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.report.notify.send;
 
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -13,7 +12,6 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Stage;
-import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.NotificationReceiver;
 import org.bolabaden.outrider.fleet.peers.AlertDeliveryReport;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
@@ -22,13 +20,12 @@ import org.bolabaden.outrider.report.notify.FiringAlerts;
 import org.bolabaden.outrider.report.notify.NotificationTracker;
 import org.bolabaden.outrider.report.overview.LatestOverview;
 import org.bolabaden.outrider.support.events.Cause;
-import org.bolabaden.outrider.support.events.DiagnosticsProvider;
 import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.events.EventLog;
 import org.bolabaden.outrider.support.events.RecordedEvent;
 
 /** The stage that notifies all receivers. It follows the overview, the event log, and the settings as they change. */
-public final class NotificationDispatcher implements Stage, DiagnosticsProvider {
+public final class NotificationDispatcher implements Stage {
     private final String node;
     private final NotificationSender sender;
     private final InstantSource clock;
@@ -85,13 +82,6 @@ public final class NotificationDispatcher implements Stage, DiagnosticsProvider 
                 .toList();
     }
 
-    @Override
-    public List<Cause> causes(Instant now) {
-        return receiverWorkers.values().stream()
-                .flatMap(worker -> worker.cause().stream())
-                .toList();
-    }
-
     /** Takes the causes that the previous process left open, so that the receivers learn of their end. */
     public void resume(List<Cause> open) {
         receiverWorkers.values().forEach(worker -> worker.resume(open));
@@ -109,7 +99,7 @@ public final class NotificationDispatcher implements Stage, DiagnosticsProvider 
     @Override
     public void configure(Configuration running) {
         follow(running.settings().receivers());
-        dropUnlisted(running.settings(), running.registry());
+        dropUnlisted(running.registry());
     }
 
     /** Sets the receivers that are notified from now on. */
@@ -138,17 +128,15 @@ public final class NotificationDispatcher implements Stage, DiagnosticsProvider 
         return known;
     }
 
-    /** Ends the open faults of everything that the new settings and registry no longer list. */
-    public void dropUnlisted(NodeSettings settings, Registry registry) {
-        Set<NotificationTracker.Listed> listed = listed(settings, registry);
+    /** Ends the open faults of everything that the new registry no longer lists. */
+    public void dropUnlisted(Registry registry) {
+        Set<NotificationTracker.Listed> listed = listed(registry);
         receiverWorkers.values().forEach(worker -> worker.dropUnlisted(listed::contains));
     }
 
-    private static Set<NotificationTracker.Listed> listed(NodeSettings settings, Registry registry) {
+    private static Set<NotificationTracker.Listed> listed(Registry registry) {
         Set<NotificationTracker.Listed> all = new HashSet<>();
-        settings.receivers().forEach(receiver -> all.add(unserved(receiver.name())));
-        settings.templates()
-                .forEach(template -> all.add(unserved(template.output().toString())));
+
         registry.services().values().forEach(service -> {
             Optional<String> name = Optional.of(service.name().value());
             all.add(new NotificationTracker.Listed(name, Optional.empty()));
@@ -157,10 +145,6 @@ public final class NotificationDispatcher implements Stage, DiagnosticsProvider 
                             name, Optional.of(backend.id().endpoint().toString()))));
         });
         return all;
-    }
-
-    private static NotificationTracker.Listed unserved(String what) {
-        return new NotificationTracker.Listed(Optional.empty(), Optional.of(what));
     }
 
     /** Stops all receivers' threads. A message that is being sent may be lost. */

@@ -21,8 +21,12 @@ import org.bolabaden.outrider.report.notify.NotificationMessage;
 import org.bolabaden.outrider.report.notify.NotificationTracker;
 import org.bolabaden.outrider.report.notify.ReceiverEventFilter;
 import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.CauseKind;
 import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.events.EventSink;
+import org.bolabaden.outrider.support.events.Fault;
+import org.bolabaden.outrider.support.events.FaultKind;
+import org.bolabaden.outrider.support.events.Faults;
 import org.bolabaden.outrider.support.events.RecordedEvent;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.jspecify.annotations.Nullable;
@@ -54,7 +58,7 @@ final class ReceiverWorker implements AutoCloseable {
     private final AtomicReference<@Nullable Predicate<NotificationTracker.Listed>> listed = new AtomicReference<>();
     private final AtomicReference<@Nullable List<Cause>> inherited = new AtomicReference<>();
     private final PeriodicWorker worker;
-    private final DeliveryFailureReporter failureReporter;
+    private final Faults failure;
     private final Supplier<PeerNotificationExchange> exchange;
     private final FleetNotificationLock lock;
     private final ReceiverFingerprint fingerprint = new ReceiverFingerprint();
@@ -82,7 +86,7 @@ final class ReceiverWorker implements AutoCloseable {
         this.clock = clock;
         this.events = events;
         this.counts = counts;
-        this.failureReporter = new DeliveryFailureReporter(receiver.name(), events);
+        this.failure = new Faults(events, clock);
         this.lock = new FleetNotificationLock(node);
         this.tracker = new NotificationTracker(node, ReceiverEventFilter.of(receiver), clock.instant());
         this.worker = new PeriodicWorker(
@@ -96,10 +100,6 @@ final class ReceiverWorker implements AutoCloseable {
 
     NotificationReceiver receiver() {
         return receiver;
-    }
-
-    Optional<Cause> cause() {
-        return failureReporter.cause();
     }
 
     /** Returns what the peers are told; empty for a receiver that hears from every node. */
@@ -182,9 +182,8 @@ final class ReceiverWorker implements AutoCloseable {
     }
 
     private void tryAgain(Instant now) {
-        if (failureReporter.cause().isPresent()) {
-            tracker.ensureMessage(failureReporter.recovery(), now);
-        }
+        failure.present()
+                .forEach(fault -> FaultKind.end(fault.event()).ifPresent(end -> tracker.ensureMessage(end, now)));
     }
 
     private Optional<Instant> due(Instant now) {
@@ -229,12 +228,12 @@ final class ReceiverWorker implements AutoCloseable {
             case DeliveryOutcome.Delivered taken -> {
                 markDelivered(message);
                 counts.delivered(receiver.name());
-                failureReporter.ends(clock.instant());
+                failure.clear();
             }
             case DeliveryOutcome.PartlyDelivered partly -> {
                 markDelivered(message);
                 counts.failed(receiver.name());
-                failureReporter.begins(partly.text() + "; the message is not sent again", now);
+                undelivered(partly.text() + "; the message is not sent again");
             }
             case DeliveryOutcome.Failed failed -> {
                 undelivered = Optional.of(delivery);
@@ -243,10 +242,22 @@ final class ReceiverWorker implements AutoCloseable {
                         retries.map(DeliveryRetrySchedule::failures).orElse(0) + 1, failed, clock.instant());
                 retries = Optional.of(next);
                 if (next.isFault()) {
-                    failureReporter.begins(failed.text() + "; Outrider retries, and keeps the pending alerts", now);
+                    undelivered(failed.text() + "; Outrider retries, and keeps the pending alerts");
                 }
             }
         }
+    }
+
+    private void undelivered(String why) {
+        String name = receiver.name();
+        failure.set(Fault.of(Event.warn("notification_failed").backend(name).reason(why))
+                .shownAs(Cause.of(
+                        CauseKind.RECEIVER,
+                        name,
+                        "alerts cannot be delivered to the receiver " + name,
+                        why,
+                        "Look at that receiver, and at its entry under 'notify:' in watcher.yaml. 'outrider notify --test "
+                                + name + "' sends a test alert.")));
     }
 
     private void markDelivered(NotificationMessage message) {
@@ -259,5 +270,6 @@ final class ReceiverWorker implements AutoCloseable {
     @Override
     public void close() {
         worker.close();
+        failure.clear();
     }
 }

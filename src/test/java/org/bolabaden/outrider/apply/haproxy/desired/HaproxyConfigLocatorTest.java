@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
@@ -71,12 +70,12 @@ class HaproxyConfigLocatorTest {
     void filesPastTheLimitAreReportedUntilAWorkerHasSmallerOnes() throws IOException {
         HaproxyConfigLocator files = files(Optional.of(written("haproxy.cfg", "#".repeat(9 << 20))), List.of());
         files.ofUser(OLD);
-        assertThat(files.tooLarge(Instant.EPOCH).orElseThrow().why()).contains("9,437,184 bytes", "8 MiB");
+        assertThat(files.tooLarge().orElseThrow().why()).contains("9,437,184 bytes", "8 MiB");
 
         written("haproxy.cfg", "#");
         files.ofUser(NEW);
 
-        assertThat(files.tooLarge(Instant.EPOCH)).isEmpty();
+        assertThat(files.tooLarge()).isEmpty();
     }
 
     @Test

@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -115,7 +114,7 @@ class OwnChangesHaproxyTest {
     }
 
     private String differences() {
-        return ConfigMismatchWarnings.of(reconcileLoop.snapshot().orElseThrow(), Instant.EPOCH)
+        return ConfigMismatchWarnings.of(reconcileLoop.snapshot().orElseThrow())
                 .map(Cause::why)
                 .collect(Collectors.joining());
     }

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -133,7 +132,7 @@ final class SteppedSync implements AutoCloseable {
     }
 
     String notes() {
-        return ConfigMismatchWarnings.of(sync.snapshot().orElseThrow(), Instant.EPOCH)
+        return ConfigMismatchWarnings.of(sync.snapshot().orElseThrow())
                 .map(Cause::why)
                 .collect(Collectors.joining());
     }

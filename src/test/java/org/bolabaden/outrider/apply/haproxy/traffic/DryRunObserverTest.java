@@ -12,6 +12,8 @@ import org.bolabaden.outrider.apply.haproxy.sync.DryRunChanges;
 import org.bolabaden.outrider.apply.haproxy.sync.WithheldChange;
 import org.bolabaden.outrider.apply.haproxy.sync.WithheldChange.LoweredWeight;
 import org.bolabaden.outrider.apply.haproxy.sync.WithheldChange.WithheldAction;
+import org.bolabaden.outrider.config.registry.values.Percent;
+import org.bolabaden.outrider.health.weights.ReducedWeight;
 import org.bolabaden.outrider.report.history.ObservationReport;
 import org.junit.jupiter.api.Test;
 
@@ -24,13 +26,26 @@ class DryRunObserverTest {
     private Map<String, ServerCounters> last = Map.of();
 
     private static DryRunChanges removal(WithheldAction action) {
-        return new DryRunChanges(Map.of("web/one", new WithheldChange(action, "refused", Optional.empty())));
+        return new DryRunChanges(
+                Map.of("web/one", new WithheldChange(action, "refused", Optional.empty(), Optional.empty())));
     }
 
     private static DryRunChanges lowering(String why, int weight) {
         return new DryRunChanges(Map.of(
                 "web/one",
-                new WithheldChange(WithheldAction.WEIGHTS, why, Optional.of(new LoweredWeight(weight, 100)))));
+                new WithheldChange(
+                        WithheldAction.WEIGHTS,
+                        why,
+                        Optional.of(new LoweredWeight(weight, 100)),
+                        Optional.of(new ReducedWeight(
+                                new Percent(50),
+                                why,
+                                Optional.empty(),
+                                why.startsWith("slow")
+                                        ? ReducedWeight.Ground.SLOW
+                                        : why.startsWith("errors")
+                                                ? ReducedWeight.Ground.FAILING
+                                                : ReducedWeight.Ground.OTHER)))));
     }
 
     /** Reads two HTTP servers that have each had so many responses, the first of them slowly. */

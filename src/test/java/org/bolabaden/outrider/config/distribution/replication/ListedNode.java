@@ -5,13 +5,13 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.config.distribution.replication.ListedFleet.Planted;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.KnownNodes;
@@ -34,7 +34,9 @@ import org.bolabaden.outrider.fleet.peers.Peers;
 import org.bolabaden.outrider.health.drain.LocalDrains;
 import org.bolabaden.outrider.health.verdicts.AllBackendsHealthSummary;
 import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.CauseKind;
 import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.RecordedEvents;
 import org.bolabaden.outrider.support.files.DirectoryListing;
 
 /**
@@ -43,7 +45,7 @@ import org.bolabaden.outrider.support.files.DirectoryListing;
  */
 final class ListedNode implements ReplicationPeers {
     final NodeName name;
-    final List<Event> events = new ArrayList<>();
+    final RecordedEvents events = new RecordedEvents();
     final ConfigurationDirectory files;
     String address;
 
@@ -74,12 +76,13 @@ final class ListedNode implements ReplicationPeers {
     void start() {
         try {
             NodeSettings settings = files.settings();
+            events.forgetFaults();
             peers = Peers.NONE;
             membership = new FleetMembershipManager(
                     settings,
                     state,
                     new FleetMembershipManager.Inputs(() -> peers, () -> Set.of(address), Runnable::run, () -> {}),
-                    events::add,
+                    events,
                     fleet::now);
             LocalRegistryVersion localVersion = new LocalRegistryVersion(files, state);
             RegistryChangeGuard guard = fleet.has(Planted.NOTHING_IS_HELD)
@@ -87,19 +90,13 @@ final class ListedNode implements ReplicationPeers {
                     : new HarmfulRegistryEditGuard(localVersion, () -> true, membership::known);
             reloader = new RegistryReloader(
                     files,
-                    new RegistryHistory(files, state, events::add),
+                    new RegistryHistory(files, state, events),
                     fleet::now,
-                    events::add,
+                    events,
                     new RegistryReloader.Start(settings, Optional.empty(), false, guard, (_, _) -> 0),
                     Runnable::run);
             replication = new RegistryReplicationStage(
-                    files,
-                    localVersion,
-                    reloader,
-                    () -> true,
-                    this,
-                    write -> reload(write.getAsBoolean()),
-                    events::add);
+                    files, localVersion, reloader, () -> true, this, write -> reload(write.getAsBoolean()), events);
             running = true;
             configure(reloader.running());
         } catch (ConfigurationException nothingToRun) {
@@ -250,7 +247,10 @@ final class ListedNode implements ReplicationPeers {
     }
 
     Optional<String> fault() {
-        return replication.fault();
+        return events.causes().stream()
+                .filter(cause -> cause.kind() == CauseKind.EDITION)
+                .map(Cause::why)
+                .findFirst();
     }
 
     FleetMembershipManager membership() {
@@ -258,7 +258,11 @@ final class ListedNode implements ReplicationPeers {
     }
 
     List<String> causes() {
-        return membership.causes(fleet.now()).stream().map(Cause::title).toList();
+        return Stream.concat(
+                        membership.causes(fleet.now()).stream(),
+                        events.causes().stream().filter(cause -> cause.kind() == CauseKind.REMOVED))
+                .map(Cause::title)
+                .toList();
     }
 
     List<String> eventNames() {

@@ -9,15 +9,15 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.RecordedEvents;
 
 /** A configuration directory with real files, and the registry stages that run on it one after the other. */
 final class RegistryFixture {
-    final List<Event> events = new CopyOnWriteArrayList<>();
+    final RecordedEvents events = new RecordedEvents();
     final Path directory;
     final Path state;
     Instant now = Instant.parse("2026-01-31T12:00:00Z");
@@ -82,7 +82,7 @@ final class RegistryFixture {
                 files,
                 history(),
                 () -> now,
-                events::add,
+                events,
                 new RegistryReloader.Start(
                         files.settings(), Optional.empty(), force, RegistryChangeGuard.NONE, (_, _) -> 0),
                 Runnable::run);
@@ -107,7 +107,7 @@ final class RegistryFixture {
     }
 
     RegistryHistory history() {
-        return new RegistryHistory(files, state, events::add);
+        return new RegistryHistory(files, state, events);
     }
 
     /** The services that run. */

@@ -332,12 +332,12 @@ class RegistryReloaderTest {
     @Test
     void aRegistryThatCouldNotBeSavedIsSavedOnceTheDirectoryIsWritable() throws ConfigurationException, IOException {
         java.nio.file.Files.writeString(fixture.state, "a file where a directory should be");
-        RegistryReloader stage = fixture.start();
-        stage.retryFailedWrite();
+        fixture.start();
+        fixture.events.retry();
         java.nio.file.Files.delete(fixture.state);
 
-        stage.retryFailedWrite();
-        stage.retryFailedWrite();
+        fixture.events.retry();
+        fixture.events.retry();
 
         assertThat(fixture.history().generations()).hasSize(1);
         assertThat(fixture.count("state_not_written")).isEqualTo(1);

@@ -96,7 +96,7 @@ class ContainerConflictResolverTest {
 
     private List<String> titles(Set<Integer> bound) {
         return Contests.of(Registry.EMPTY, published, nodes).takenPorts(bound).stream()
-                .map(taken -> taken.cause(now).title())
+                .map(taken -> taken.cause().title())
                 .toList();
     }
 

@@ -13,6 +13,8 @@ import java.util.Map;
 import org.bolabaden.outrider.health.sentinel.PrimaryTracker;
 import org.bolabaden.outrider.health.sentinel.PrimaryWarnings;
 import org.bolabaden.outrider.support.events.Event;
+import org.bolabaden.outrider.support.events.Faults;
+import org.bolabaden.outrider.support.events.RecordedEvents;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -83,12 +85,17 @@ class ManualPromotionCheckTest {
     void aRefusalThatLastsIsToldWithTheCommandThatEndsIt() {
         FailoverFixture scene = failedOver().all(OLD, 0).after(5).master(OLD);
         PrimaryTracker.Snapshot refusing = new PrimaryTracker.Snapshot(Map.of(SERVICE, scene.follower()));
-        PrimaryWarnings warnings = new PrimaryWarnings();
-        assertThat(warnings.check(refusing, Map.of(), scene.now())).isEmpty();
+        RecordedEvents logged = new RecordedEvents();
+        Faults warnings = new Faults(logged);
+        warnings.set(PrimaryWarnings.of(refusing, Map.of(), scene.now()), scene.now());
+        assertThat(logged).isEmpty();
 
         scene.after(10).master(OLD);
-        List<Event> told =
-                warnings.check(new PrimaryTracker.Snapshot(Map.of(SERVICE, scene.follower())), Map.of(), scene.now());
+        warnings.set(
+                PrimaryWarnings.of(
+                        new PrimaryTracker.Snapshot(Map.of(SERVICE, scene.follower())), Map.of(), scene.now()),
+                scene.now());
+        List<Event> told = logged;
 
         assertThat(told).extracting(Event::name).containsExactly("primary_not_followed");
         assertThat(told.getFirst().toString()).contains("lacks what was written", "outrider forget-primary redis-main");

@@ -49,9 +49,12 @@ class ContainerAccessFactoryTest {
     void onlyTheCausesOnTheWayToThisServiceAreRepeated() {
         ContainerAccess access = access(
                 List.of(),
-                Cause.ofService(CauseKind.CLOSED_PORT, "db", "", "it is closed", "Open it.", Instant.EPOCH),
-                Cause.ofService(CauseKind.CLOSED_PORT, "cache", "", "another is closed", "", Instant.EPOCH),
-                Cause.ofService(CauseKind.DATA_LOSS, "db", "", "it lost data", "", Instant.EPOCH));
+                Cause.ofService(CauseKind.CLOSED_PORT, "db", "", "it is closed", "Open it.")
+                        .began(Instant.EPOCH),
+                Cause.ofService(CauseKind.CLOSED_PORT, "cache", "", "another is closed", "")
+                        .began(Instant.EPOCH),
+                Cause.ofService(CauseKind.DATA_LOSS, "db", "", "it lost data", "")
+                        .began(Instant.EPOCH));
 
         assertThat(access.faults()).containsExactly(new ContainerAccess.Fault("it is closed", "Open it."));
     }

@@ -14,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -205,7 +204,9 @@ class NotificationDispatcherTest {
         notifications.follow(List.of(channel(NotificationReceiver.Messenger.MATTERMOST)));
         events.emit(down("node1:80"));
         await().atMost(TIMEOUT)
-                .untilAsserted(() -> assertThat(notifications.causes(Instant.now()))
+                .untilAsserted(() -> assertThat(events.faults()
+                                .flatMap(fault -> fault.cause().stream())
+                                .toList())
                         .extracting(Cause::title)
                         .containsExactly("alerts cannot be delivered to the receiver channel"));
         assertThat(notifications.reports())
@@ -216,7 +217,11 @@ class NotificationDispatcherTest {
         server.answers(200, Map.of(), "ok");
         notifications.follow(List.of(channel(NotificationReceiver.Messenger.TEAMS)));
 
-        await().atMost(TIMEOUT).until(() -> notifications.causes(Instant.now()).isEmpty());
+        await().atMost(TIMEOUT)
+                .until(() -> events.faults()
+                        .flatMap(fault -> fault.cause().stream())
+                        .toList()
+                        .isEmpty());
     }
 
     @Test

@@ -35,8 +35,7 @@ public final class MissingTokenRules {
                         "api.token_file",
                         "the page and the API take no changes",
                         "with api.hosts, only a token tells an operator from a reverse proxy's other clients",
-                        "The commands on this node still work. For the rest, write 'api: {token_file: FILE}' in"
-                                + " watcher.yaml."))
+                        "Write 'api: {token_file: FILE}' in watcher.yaml. The commands on this node work without it."))
                 : Optional.empty();
     }
 }

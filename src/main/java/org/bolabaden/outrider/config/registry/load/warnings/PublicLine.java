@@ -25,7 +25,6 @@ public final class PublicLine {
                 "public on " + node,
                 node + " has not said whether it is public",
                 "until it does, its sites are private, and it serves no other node's private site",
-                "If the internet reaches it, also by a forwarded port, a tunnel or a load balancer, write 'public:"
-                        + " true' into its watcher.yaml, and otherwise 'public: false'.");
+                "Write 'public: true' into its watcher.yaml if the internet reaches it, also by a forwarded port, a tunnel or a load balancer, and otherwise 'public: false'.");
     }
 }
