@@ -5,7 +5,7 @@
 // everything is also fetched every ten seconds, and the overall verdict every two.
 import * as certificates from "./certificates.js";
 import { markAllUnseen, markUnseen } from "./condition.js";
-import { attribute, text } from "./dom.js";
+import { attribute, keepingFocus, text } from "./dom.js";
 import * as details from "./details.js";
 import * as drains from "./drains.js";
 import * as events from "./events.js";
@@ -117,7 +117,7 @@ function show() {
   nodes.render(known, open);
   matrix.render(known);
   files.render(page, events.remembered());
-  drains.render(known, changed);
+  keepingFocus(() => drains.render(known, changed));
   details.refresh(known);
   text(document.getElementById("node"), page.node);
 }
@@ -185,7 +185,7 @@ function away(failed) {
   known.away = login ? "A login is needed" : `${node} does not answer`;
   text(document.getElementById("away"), login
     ? `The sidecar needs a login.${since} Reload this page, and enter any user name, and the token in api.read_token_file as the password.`
-    : `The sidecar does not answer${refused ? ` with its state: ${failed.message}` : ""}.${since} If Outrider alone has stopped, the proxies go on; if its host is down, so are they. The page of another node tells which.`);
+    : `The sidecar does not answer${refused ? ` with its state: ${failed.message}` : ""}.${since} If Outrider alone has stopped, the proxies go on; if its host is down, so are they.${known.peers.length > 0 ? " The page of another node tells which." : ""}`);
   summary.verdict("unknown", known.away, node);
   live(login ? "No login" : "No answer", "bad");
   want(null, RETRY_MS);

@@ -66,9 +66,8 @@ export function markAllUnseen(page) {
 // A backend with less than this percentage of its usual share has lost most of its weight.
 const LOW_SHARE = 50;
 
-function ofServing({ unreached, reduced, share, withheld }) {
+function ofServing({ unreached, share, withheld }) {
   if (unreached) return OF_BACKEND.unreached;
-  if (reduced?.startsWith("slow: ")) return OF_BACKEND.slow;
   return share < LOW_SHARE && !withheld ? OF_BACKEND.reduced : OF_BACKEND.serves;
 }
 
@@ -77,6 +76,7 @@ export function condition(cell) {
   if (cell.crashed) return OF_BACKEND.crashed;
   if (cell.planned && cell.status === "down") return OF_BACKEND.stopped;
   if (cell.failing && cell.status === "up" && !cell.planned) return OF_BACKEND.failing;
+  if (cell.slow && cell.serving && !cell.unreached && cell.status === "up") return OF_BACKEND.slow;
   if (cell.state === "drain") return OF_BACKEND.drained;
   if (cell.out && cell.status === "up") return OF_BACKEND.out;
   switch (cell.status) {

@@ -2,7 +2,7 @@
 import { askedSheet, enterSheet, leaveSheet, onTravel } from "./address.js";
 import { condition, CONDITIONS, fault, markUnseen } from "./condition.js";
 import { containers } from "./containers.js";
-import { el, facts, morph } from "./dom.js";
+import { el, facts, keepingFocus, morph } from "./dom.js";
 import { offer } from "./drains.js";
 import { line } from "./events.js";
 import * as incidents from "./incidents.js";
@@ -68,7 +68,7 @@ export async function refresh(known) {
   if (subject !== about || turn < settled) return;
   settled = turn;
   morph(body, parts);
-  if (drainable.length > 0) offer(known, drainable, acts, done);
+  if (drainable.length > 0) keepingFocus(() => offer(known, drainable, acts, done));
 }
 
 const failure = (why) => ({ parts: [el("p", { "data-kind": "bad", role: "alert" }, why)], drainable: [] });
@@ -90,7 +90,8 @@ async function past(name, among) {
 
 async function nodeSheet(known, { node }) {
   const earlier = await past(node, "nodes");
-  return { parts: [...nodes.sheet(known, node), ...earlier], drainable: [{ kind: "node", target: node, label: `everything on ${node}` }] };
+  const hasBackends = known.peers.length > 0 || known.page.services.some(({ backends }) => backends.some((cell) => cell.node === node));
+  return { parts: [...nodes.sheet(known, node), ...earlier], drainable: !hasBackends ? [] : [{ kind: "node", target: node, label: `everything on ${node}` }] };
 }
 
 async function serviceSheet(known, about) {

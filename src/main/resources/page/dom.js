@@ -46,6 +46,15 @@ export function attribute(element, name, value) {
   else if (element.getAttribute(name) !== value) element.setAttribute(name, value);
 }
 
+/** Makes a change. If that takes the focused element away, the nearest control that is left gets the focus. */
+export function keepingFocus(change) {
+  const around = [];
+  for (let at = document.activeElement; at && at !== document.documentElement; at = at.parentElement) around.push(at);
+  change();
+  if (around[0]?.checkVisibility() ?? true) return;
+  around.values().flatMap((at) => at.querySelectorAll("button, a[href], input")).find((one) => one.tabIndex >= 0 && one.checkVisibility())?.focus();
+}
+
 // moveBefore keeps the element's focus, but not every browser has it.
 function move(parent, child, before) {
   if (child.parentNode === parent && parent.moveBefore) parent.moveBefore(child, before);

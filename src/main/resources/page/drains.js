@@ -1,7 +1,7 @@
 // Drains: those in force, and the buttons that begin and end one.
-import { el, morph, patch, text } from "./dom.js";
+import { el, keepingFocus, morph, patch, text } from "./dom.js";
 import { labelled, short } from "./names.js";
-import { inButtons, OPTIONS } from "./refusals.js";
+import { inButtons, waysPast } from "./refusals.js";
 import { ask, change, NotSent, Refusal } from "./sidecar.js";
 import { clock } from "./times.js";
 
@@ -78,7 +78,7 @@ async function perform(said, request, done) {
   pending.add(JSON.stringify(request));
   const say = (kind, words) => {
     said.dataset.kind = kind;
-    text(said, inButtons(labelled(words)));
+    text(said, labelled(words));
   };
   const late = () => say("idle", "The sidecar has not answered yet. It has been sent the change, and may still make it.");
   const warnings = [];
@@ -88,7 +88,7 @@ async function perform(said, request, done) {
     say("warn", warnings.map((warning) => `! ${warning}`).join(" "));
     return null;
   } catch (failed) {
-    if (failed instanceof Refusal) say("bad", failed.message);
+    if (failed instanceof Refusal) say("bad", inButtons(failed));
     else say("bad", `The sidecar does not answer${failed instanceof NotSent ? ", so nothing was changed." : ". The list of drains will show whether it has made the change."}`);
     return failed instanceof Refusal ? failed : null;
   } finally {
@@ -119,8 +119,10 @@ function form(targets, said, done, dryRun) {
   const which = el("select", { name: "target" }, targets.map((one) => el("option", { value: key(one) }, one.label)));
   const lasting = el("select", { name: "for" }, LASTING.map(([value, words]) => el("option", { value }, words)));
   const reason = el("input", { name: "reason", autocomplete: "off", maxlength: "200" });
-  const ways = OPTIONS.map(({ field, label }) => el("button", { type: "button", class: "danger", hidden: true, onclick: () => drain({ [field]: true }) }, label));
-  const offerWays = (refused) => OPTIONS.forEach(({ option }, at) => (ways[at].hidden = !refused?.message.includes(option)));
+  const row = el("div", { class: "row" }, el("button", { type: "submit" }, "Drain"));
+  const way = ({ label, fields }) =>
+    el("button", { type: "button", class: "danger", onclick: () => drain(Object.fromEntries(fields.map((field) => [field, true]))) }, label);
+  const offerWays = (refused) => keepingFocus(() => morph(row, row.firstChild.cloneNode(true), refused ? waysPast(refused).map(way) : []));
 
   async function drain(body) {
     if (reason.value.trim()) body.reason = reason.value.trim();
@@ -141,5 +143,5 @@ function form(targets, said, done, dryRun) {
   },
   el("p", { class: "quiet" }, dryRun ? "In this dry run, a drain moves no client." : "It gets no new sessions. Open sessions go on."),
   el("label", {}, "What ", which), el("label", {}, "For ", lasting), el("label", {}, "Reason ", reason),
-  el("div", { class: "row" }, el("button", { type: "submit" }, "Drain"), ways));
+  row);
 }

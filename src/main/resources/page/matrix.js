@@ -167,7 +167,7 @@ function sift() {
   let visible = 0;
   const rows = table.tBodies[0].rows;
   for (const row of rows) {
-    const hidden = (only.checked && row.trouble === 0) || !(all || matches(row.shown));
+    const hidden = (only.checked && row.trouble === 0) || !(all || matches(row));
     if (row.hidden !== hidden) row.hidden = hidden;
     if (!hidden) visible++;
   }
@@ -175,8 +175,10 @@ function sift() {
   settled();
 }
 
-function matches({ name, label, section, port, backends }) {
-  const about = [name, label, section, port];
-  if (backends.length === 0) return filter.matches(...about);
-  return backends.some((cell) => filter.matches(...about, cell.node, cell.server, cell.backend, cell.status, cell.state, condition(cell).word, inFull(cell)));
+function matches(row) {
+  const { name, label, section, port, backends, condition: is, actions } = row.shown;
+  const causes = shown.page.overview.causes.filter(({ about, down }) => about.service === name || down.includes(name));
+  const about = [name, label, section, port, CONDITIONS[is].word, actions, row.firstChild.textContent, ...causes.flatMap(({ title, effect, why }) => [title, effect, why])];
+  const ofCell = (cell) => [cell.node, cell.server, cell.backend, cell.status, cell.state, condition(cell).word, inFull(cell), cell.crashed, cell.out, cell.withheld, cell.fault && inWords(cell.fault)];
+  return backends.length === 0 ? filter.matches(...about) : backends.some((cell) => filter.matches(...about, ...ofCell(cell)));
 }

@@ -48,7 +48,7 @@ export function sheet(known, node) {
   const { page, peers } = known;
   if (!page.nodes.includes(node)) return [el("p", {}, "This node is not in services.yaml.")];
   const { sign, kind } = look(known, node);
-  const cells = page.services.flatMap((service) => service.backends).filter((cell) => cell.node === node);
+  const cells = page.services.flatMap((service) => service.backends).filter((cell) => cell.node === node || (cell.server && node === page.node));
   const causes = page.overview.causes.filter((cause) => cause.about.node === node && cause.kind !== "drain");
   return [
     el("p", { class: "state", "data-kind": kind }, `${sign} ${state(known, node)}`),

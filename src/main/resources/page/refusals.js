@@ -1,10 +1,16 @@
-// The sidecar words a refused drain for the command line. The page has a button for each option that it names.
+// The ways past a refused drain. The sidecar words a refusal for the command line, and the page has buttons in place of the options.
 
-export const OPTIONS = [
-  { option: "--move-primary", field: "move_primary", label: "Move the primary and drain" },
-  { option: "--accept-downtime", field: "accept_downtime", label: "Accept the downtime" },
-  { option: "--force", field: "force", label: "Drain anyway" },
-];
+/** Returns a button's label and request for each way. All consents but the force are given together. */
+export function waysPast({ consents }) {
+  const careful = consents.filter((field) => field !== "force");
+  const primary = careful.includes("move_primary");
+  const label = !primary ? "Accept the downtime" : careful.length > 1 ? "Move the primary and accept the downtime" : "Move the primary and drain";
+  return [
+    careful.length > 0 && { label, fields: careful },
+    consents.includes("force") && { label: primary ? "Drain anyway and stop the writes" : "Drain anyway", fields: ["force"] },
+  ].filter(Boolean);
+}
 
-/** Returns the message with the buttons' names in place of the options. */
-export const inButtons = (message) => OPTIONS.reduce((words, { option, label }) => words.replaceAll(option, `“${label}”`), message);
+/** Returns the refusal's message with the buttons' names in place of the options. */
+export const inButtons = (refusal) => waysPast(refusal).reduce(
+  (words, { label, fields }) => fields.reduce((some, field) => some.replaceAll(`--${field.replace("_", "-")}`, `“${label}”`), words), refusal.message);

@@ -5,15 +5,16 @@ const TOKEN = "outrider-token";
 
 /** An error response from the sidecar. */
 export class Refusal extends Error {
-  constructor(status, detail) {
+  constructor(status, detail, consents = []) {
     super(detail);
     this.status = status;
+    this.consents = consents;
   }
 }
 
 async function refusal(answer) {
   const problem = await answer.json().catch(() => ({}));
-  return new Refusal(answer.status, problem.detail ?? problem.title ?? `the sidecar answered ${answer.status}`);
+  return new Refusal(answer.status, problem.detail ?? problem.title ?? `the sidecar answered ${answer.status}`, problem.consents);
 }
 
 /** Fetches an API path as JSON. Throws a Refusal on an error response, and another error if the sidecar does not answer. */

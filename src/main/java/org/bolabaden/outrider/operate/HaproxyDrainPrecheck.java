@@ -61,7 +61,8 @@ record HaproxyDrainPrecheck(
                         + ", so the drain does not move that traffic on this node. "
                         + ManagedServices.remedy(unmanaged.getFirst());
         if ((cutOff || unmanaged.size() == covered.size()) && !forced && !actsElsewhere(target)) {
-            throw new DrainRefusedException(target, why + " With --force the drain is saved anyway.");
+            throw new DrainRefusedException(
+                    target, why + " With --force the drain is saved anyway.", DrainRefusedException.Consent.FORCE);
         }
         warnings.accept(why);
     }

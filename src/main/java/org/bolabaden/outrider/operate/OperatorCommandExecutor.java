@@ -163,7 +163,9 @@ public final class OperatorCommandExecutor {
             Optional<String> unshared = missing.refusalOfDrain();
             if (unshared.isPresent()) {
                 throw new DrainRefusedException(
-                        target, unshared.get() + "; with --force it is drained on this node alone");
+                        target,
+                        unshared.get() + "; with --force it is drained on this node alone",
+                        DrainRefusedException.Consent.FORCE);
             }
         }
         Optional<DrainFollower.SiteClosing> site = follower.site(target, unsafe);

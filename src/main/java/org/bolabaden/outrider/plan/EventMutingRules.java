@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.FollowedServer;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.BackendId;
@@ -46,11 +45,9 @@ public record EventMutingRules(
     public EventMutingRules(Registry registry, Drains drains, Predicate<BackendId> up, Instant now) {
         this(registry, drains, up, now, Set.of());
     }
-    /**
-     * Returns rules that mute events only for drains and maintenance windows, and not for a dependency that is down.
-     */
-    public static EventMutingRules planned(Registry registry, Drains drains, Instant now) {
-        return new EventMutingRules(registry, drains, any -> true, now);
+    /** Returns the rules that say what is out on purpose. The drains of a dry run take nothing out. */
+    public static EventMutingRules planned(Registry registry, Drains drains, boolean dryRun, Instant now) {
+        return new EventMutingRules(registry, dryRun ? Drains.NONE : drains, any -> true, now);
     }
 
     /** Returns why the events of all the service's backends are muted; empty if they are not. */
@@ -60,10 +57,7 @@ public record EventMutingRules(
                 return Optional.of("depends on " + parent + ", which is down");
             }
         }
-        if (service.backends().stream()
-                .limit(1)
-                .anyMatch(backend ->
-                        backend.followed().filter(FollowedServer::unused).isPresent())) {
+        if (service.isUnused()) {
             return Optional.of("HAProxy sends no client there");
         }
         Optional<String> window = maintenance(service.maintenance());

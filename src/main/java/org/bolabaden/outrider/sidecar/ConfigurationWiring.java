@@ -85,6 +85,7 @@ final class ConfigurationWiring {
                 () -> Stream.concat(registry.watched().stream(), outputs.templates())
                         .collect(Collectors.toSet()),
                 launch.signals::takeHangup,
+                registry::isRejected,
                 () -> lifecycle.get().onFilesChanged(),
                 source::settleTime,
                 context.events());

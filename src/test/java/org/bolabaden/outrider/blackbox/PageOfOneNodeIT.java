@@ -1,8 +1,10 @@
 package org.bolabaden.outrider.blackbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.microsoft.playwright.Request;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -122,6 +124,11 @@ class PageOfOneNodeIT {
                 servers.getFirst().takes(Duration.ofMillis(800));
 
                 reader.reads("#count", "(1)").reads("#matrix .cell[data-kind=warn]", "◐ slow");
+                reader.page()
+                        .waitForCondition(() -> reader.page()
+                                .locator("#matrix .cell[data-kind=warn]")
+                                .innerText()
+                                .matches("(?s).*[78]\\d\\d.ms.*"));
                 reader.onAPhone().reads("#matrix[data-layout=stacked] .cell[data-kind=warn]", "◐ slow");
             }
         }
@@ -168,6 +175,109 @@ class PageOfOneNodeIT {
             PageReader.at(chromium, sidecar.port(), link)
                     .reads("#details", "Ended after 7 s: shop was down")
                     .reads("#details", "disk-0 is full");
+        }
+    }
+
+    private static List<QueuedApplication> three() {
+        return Stream.of("one", "two", "three")
+                .map(name -> new QueuedApplication(name, 20, Duration.ofMillis(20)))
+                .toList();
+    }
+
+    @Test
+    void aServerIsSlowUnderATrialDrainThatNeverBecomesReal() throws Exception {
+        List<QueuedApplication> servers = three();
+        try (WrittenPool pool = new WrittenPool(HaproxyVersion.V2_6, "roundrobin", servers);
+                Regulars _ = new Regulars(5, () -> pool.request("/"))) {
+            Sidecar sidecar = pool.follow(directory, "--observe");
+            sidecar.awaitStatus(pool.first(), "up");
+            sidecar.drain("shop/" + pool.first());
+            PageReader reader = PageReader.at(chromium, sidecar.port(), "").reads("#drains", "not applied");
+            servers.getFirst().takes(Duration.ofMillis(400));
+            reader.reads("#matrix .cell[data-kind=warn]", "◐ slow");
+
+            sidecar.stop();
+            pool.follow(directory);
+            assertThat(sidecar.get("/api/v1/drains").json()).isEmpty();
+        }
+    }
+
+    @Test
+    void aLoneSidecarShowsItsServersAndAdvisesForItsOwnSetUp() throws IOException {
+        try (WrittenPool pool = new WrittenPool(HaproxyVersion.V2_6, "source", three())) {
+            Sidecar sidecar = pool.follow(directory);
+            PageReader.at(chromium, sidecar.port(), "?filter=source").reads("#count", "(1)");
+            PageReader reader = PageReader.at(chromium, sidecar.port(), "").clicks("#nodes button");
+            reader.reads("#details", "3 of 3 up").lacks("#details", "everything on");
+
+            pool.stopHaproxy();
+            reader.reads("#troubles", "Start HAProxy").lacks("#troubles", "haproxy.socket");
+            sidecar.kill();
+            reader.reads("#away", "does not answer").lacks("#away", "another node");
+        }
+    }
+
+    @Test
+    void theFocusStaysWhenADrainIsBegunAndEndedByKeyboard() throws IOException {
+        try (WrittenPool pool = new WrittenPool(HaproxyVersion.V2_6, "roundrobin", three())) {
+            Sidecar sidecar = pool.manage(directory, "elsewhere", "");
+            PageReader reader = PageReader.at(chromium, sidecar.port(), "").clicks("#matrix .cell >> nth=0");
+
+            reader.page().locator("#details [type=submit]").press("Enter");
+            reader.hasFocusOn("End drain").page().keyboard().press("Enter");
+            reader.lacks("#details", "End drain").hasFocusOn("Drain");
+        }
+    }
+
+    @Test
+    void aNodeWithThePrimaryAndAnOnlyCopyIsDrainedAfterOneQuestion() throws IOException {
+        try (RedisSite site = new RedisSite(directory);
+                Nginx only = new Nginx("only", directory).start()) {
+            // All servers are on the loopback, which is one node.
+            site.sidecar.services(Files.readString(directory.resolve("services.yaml"))
+                    + "  wiki: {port: %d, backends: ['%s']}%n".formatted(Sidecar.freePort(), only.endpoint()));
+            site.sidecar.awaitStatus(only.endpoint(), "up");
+            PageReader reader = PageReader.at(chromium, site.sidecar.port(), "").clicks("#nodes button");
+
+            reader.presses("Drain").reads("#details", "Drain anyway and stop the writes");
+            Request sent = reader.page()
+                    .waitForRequest(
+                            "**/api/v1/drains/*", () -> reader.presses("Move the primary and accept the downtime"));
+            assertThat(sent.postData())
+                    .contains("move_primary", "accept_downtime")
+                    .doesNotContain("force");
+        }
+    }
+
+    @Test
+    void anOutageStaysInTheUptimeAfterAKillAndTheFilterFindsIt() throws IOException {
+        try (Nginx only = new Nginx("only", directory).start();
+                Sidecar sidecar = new Sidecar(directory)
+                        .watcher("node: alder\nhealth_checks: {interval: 300ms}\n")
+                        .services("version: 1\nhttp: {shop: {backends: ['%s']}}\n".formatted(only.endpoint()))
+                        .start()) {
+            await().atMost(Sidecar.TIMEOUT)
+                    .until(() -> sidecar.get("/api/v1/page")
+                            .json()
+                            .at("/services/0/uptime")
+                            .isNumber());
+            only.kill();
+            PageReader reader = PageReader.at(chromium, sidecar.port(), "?filter=down+refused");
+            reader.reads("#count", "(1)").reads("#incidents", "shop is down");
+            only.start();
+            await().atMost(Sidecar.TIMEOUT)
+                    .until(() -> sidecar.get("/api/v1/incidents")
+                            .json()
+                            .at("/0/ended")
+                            .isTextual());
+
+            sidecar.kill();
+            sidecar.start();
+            reader.page().getByLabel("Filter").fill("");
+            reader.reads("#live", "Live")
+                    .returnsToTheTab()
+                    .reads("#matrix td.past", "%")
+                    .lacks("#matrix td.past", "100");
         }
     }
 }

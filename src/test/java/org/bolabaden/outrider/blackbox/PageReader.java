@@ -56,6 +56,10 @@ public record PageReader(Page page) {
         return this;
     }
 
+    PageReader hasFocusOn(String text) {
+        return reads("button:focus", text);
+    }
+
     PageReader onAPhone() {
         page.setViewportSize(Chromium.PHONE, 800);
         return this;

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
@@ -57,6 +58,20 @@ final class WrittenPool implements AutoCloseable {
                         .allMatch(one ->
                                 started.backend(one).at("/last_check/passed").asBoolean()));
         return started;
+    }
+
+    /** Starts an Outrider without files, which follows the HAProxy. */
+    Sidecar follow(Path directory, String... options) {
+        Sidecar started = sidecar.orElseGet(() -> new Sidecar(directory));
+        sidecar = Optional.of(started);
+        return started.environment("OUTRIDER_API_LISTEN", "127.0.0.1:" + started.port())
+                .environment("OUTRIDER_STATE_DIR", directory.resolve("state").toString())
+                .start(Stream.concat(Stream.of("--haproxy", haproxy.socket()), Stream.of(options))
+                        .toArray(String[]::new));
+    }
+
+    void stopHaproxy() {
+        haproxy.close();
     }
 
     String first() {

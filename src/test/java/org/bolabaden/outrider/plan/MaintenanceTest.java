@@ -157,7 +157,7 @@ class MaintenanceTest {
                 new Situation().dependsOn("site", "base").up(ONE).down(TestBackends.peer("base", "node1", 80));
 
         assertThat(situation.mutes().reason(ONE)).isPresent();
-        assertThat(EventMutingRules.planned(situation.registry(), Drains.NONE, Situation.NOW)
+        assertThat(EventMutingRules.planned(situation.registry(), Drains.NONE, false, Situation.NOW)
                         .reason(ONE))
                 .isEmpty();
     }

@@ -191,6 +191,7 @@ public final class GitPollingStage implements Stage {
         }
         if (settings.git().isEmpty()) {
             error = Optional.empty();
+            fetchFault.clear();
         }
     }
 

@@ -423,4 +423,10 @@ public record Service(
     public String toString() {
         return name + " (" + section.key() + ", " + backends.size() + " backends)";
     }
+
+    /** Returns true for a backend of a followed HAProxy to which that sends no client. */
+    public boolean isUnused() {
+        return !backends.isEmpty()
+                && backends.getFirst().followed().filter(FollowedServer::unused).isPresent();
+    }
 }

@@ -74,7 +74,7 @@ public final class OutputUpdaterFactory {
                 HaproxyReload.DEFAULT_TIMEOUT);
         return new OutputUpdater(
                 new Renderer(),
-                store(settings, events),
+                store(settings, events, onLateResult),
                 Map.of(
                         ProxyKind.HAPROXY,
                         new CompositeHaproxyConfigCheck(
@@ -136,7 +136,7 @@ public final class OutputUpdaterFactory {
         EventSink quiet = event -> {};
         return endingWithUs(new OutputUpdater(
                 new Renderer(),
-                store(settings, quiet),
+                store(settings, quiet, () -> {}),
                 checks,
                 Map.of(),
                 runner,
@@ -156,8 +156,8 @@ public final class OutputUpdaterFactory {
                 runner, HaproxySyntaxCheck.DEFAULT_TIMEOUT, settings.haproxy().program());
     }
 
-    private static OutputStateStore store(NodeSettings settings, EventSink events) {
+    private static OutputStateStore store(NodeSettings settings, EventSink events, Runnable again) {
         return new OutputStateStore(
-                NodeSettings.Template.historyIn(settings.stateDir()), events, InstantSource.system());
+                NodeSettings.Template.historyIn(settings.stateDir()), events, InstantSource.system(), again);
     }
 }

@@ -80,15 +80,20 @@ public record GoneReasonFinder(
         // The removal of a container that has long been stopped is told for ten minutes too, so that every node hears
         // of it.
         Instant removed = known.reason().keepsClaim() ? now : known.since();
-        return state.map(found -> ofContainer(key, known.since(), found))
+        return state.map(found -> ofContainer(known, found))
                 .orElseGet(() -> GoneNote.removed(
                         key, removed, states.activity().vanishedContainer(key.requester(), key.host())));
     }
 
-    private static GoneNote ofContainer(RouteClaimKey key, Instant since, ContainerState state) {
+    private static GoneNote ofContainer(GoneNote known, ContainerState state) {
+        RouteClaimKey key = known.key();
         boolean label = key.kind() == RouteClaimKey.Kind.OWN_LABEL;
         GoneReason reason = switch (state.kind()) {
-            case RUNS, UNREADY -> label ? GoneReason.STOPPING : GoneReason.WITHOUT_ROUTER;
+            // A crash is over when the name is served again, and not when the container starts.
+            case RUNS, UNREADY ->
+                known.reason() == GoneReason.CRASHED
+                        ? GoneReason.CRASHED
+                        : label ? GoneReason.STOPPING : GoneReason.WITHOUT_ROUTER;
             case CRASHED -> GoneReason.CRASHED;
             case SLEEPS -> GoneReason.SLEEPS;
             case STOPPED -> GoneReason.STOPPED;
@@ -96,7 +101,7 @@ public record GoneReasonFinder(
         String rest = state.kind() == ContainerState.Kind.RUNS && !label
                 ? ", but Traefik has no router " + key.requester()
                 : "";
-        return new GoneNote(key, reason, since, state.description() + rest, state.container(), state.detail());
+        return new GoneNote(key, reason, known.since(), state.description() + rest, state.container(), state.detail());
     }
 
     private GoneNote unknown(RouteClaimKey key, Instant since) {

@@ -16,13 +16,18 @@ import org.bolabaden.outrider.support.observe.ResponseTimes;
 final class BackendLatencies {
     // A response counts a third as much after this time, so that the mean follows a change within a minute or two.
     private static final double FADING_SECONDS = 30;
+    // So many responses that are so many times faster or slower than the mean begin a new one.
+    private static final double LEAP = 3;
     private static final Duration KEPT = Duration.ofMinutes(15);
 
     private final Map<BackendId, Sums> sums = new ConcurrentHashMap<>();
 
     private record Sums(double responses, double seconds, Instant at, ResponseTimes total) {
         Sums then(Sums next) {
-            double left = Math.exp(-Duration.between(at, next.at).toMillis() / 1_000.0 / FADING_SECONDS);
+            double most = (next.seconds + next.total.blur()) / next.responses / (seconds / responses);
+            double least = (next.seconds - next.total.blur()) / next.responses / (seconds / responses);
+            boolean leap = next.responses >= LEAP && (least > LEAP || most < 1 / LEAP);
+            double left = leap ? 0 : Math.exp(-Duration.between(at, next.at).toMillis() / 1_000.0 / FADING_SECONDS);
             return new Sums(
                     responses * left + next.responses, seconds * left + next.seconds, next.at, total.plus(next.total));
         }

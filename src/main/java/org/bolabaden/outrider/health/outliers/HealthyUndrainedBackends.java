@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BalanceAlgorithm;
 import org.bolabaden.outrider.config.registry.Service;
@@ -19,14 +20,10 @@ import org.bolabaden.outrider.health.verdicts.BackendHealth;
  * @param doubted those of them whose last check failed, so that the checks are about to decide
  */
 record HealthyUndrainedBackends(Service service, List<Backend> up, Set<BackendId> doubted) {
-    /**
-     * Finds the service's backends that pass their checks and may serve. That includes backends taken out for failing
-     * clients' requests, which the plan shows as held.
-     */
+    /** Finds those of the backends in use that pass their checks and have a weight. */
     static HealthyUndrainedBackends of(
-            BackendsInRotation.Pool pool, Function<BackendId, Optional<BackendHealth>> health) {
-        List<Backend> up = pool.readyOrHeld()
-                .filter(backend -> backend.weight().value() > 0)
+            Service service, Stream<Backend> used, Function<BackendId, Optional<BackendHealth>> health) {
+        List<Backend> up = used.filter(backend -> backend.weight().value() > 0)
                 .filter(backend -> health.apply(backend.id())
                         .filter(known -> known.verdict().up())
                         .isPresent())
@@ -38,7 +35,7 @@ record HealthyUndrainedBackends(Service service, List<Backend> up, Set<BackendId
                         .filter(result -> !result.passed())
                         .isPresent())
                 .collect(Collectors.toSet());
-        return new HealthyUndrainedBackends(pool.service(), up, doubted);
+        return new HealthyUndrainedBackends(service, up, doubted);
     }
 
     Set<BackendId> ids() {

@@ -72,6 +72,8 @@ public final class OutlierDetectionStage implements Stage, DiagnosticsProvider {
     private Instant traefikMovedAt = Instant.EPOCH;
     private volatile NodeSettings.HealthChecks settings = NodeSettings.HealthChecks.DEFAULT;
     private volatile boolean lively;
+    private volatile boolean dryRun;
+    private volatile Set<BackendId> slow = Set.of();
     private volatile OutlierDetectionResult outliers = OutlierDetectionResult.NONE;
     private volatile Map<ServiceName, String> overloaded = Map.of();
     private volatile Set<ServiceName> refusingLoad = Set.of();
@@ -137,6 +139,7 @@ public final class OutlierDetectionStage implements Stage, DiagnosticsProvider {
     @Override
     public void configure(Configuration running) {
         settings = running.settings().healthChecks();
+        dryRun = running.settings().haproxy().observed();
     }
 
     @Override
@@ -153,6 +156,11 @@ public final class OutlierDetectionStage implements Stage, DiagnosticsProvider {
     /** Returns the mean time of the backend's latest responses through this node's proxies; empty if none is known. */
     public Optional<Integer> responseMicros(BackendId backend) {
         return latencies.micros(backend);
+    }
+
+    /** Returns true if the backend's requests prove it slower than the others of its pool. */
+    public boolean isSlow(BackendId backend) {
+        return slow.contains(backend);
     }
 
     /** Returns the sum of the backend's response times. It begins anew after a long time without requests. */
@@ -191,9 +199,10 @@ public final class OutlierDetectionStage implements Stage, DiagnosticsProvider {
         if (due) {
             nextDetection = now.plus(detect(rotation, now));
         }
-        pools.step(rotation, report.suspicions(), settings, due, now);
+        pools.step(rotation, this::healthy, report.suspicions(), settings, due, now);
         lively = pools.anyIsLively(now);
         overloaded = pools.overloaded();
+        slow = pools.slow();
         refusingLoad = pools.refusingLoad();
         refusingFile.save(refusingLoad);
         inputs.fullCopies().announce(pools.fillingUp());
@@ -229,8 +238,7 @@ public final class OutlierDetectionStage implements Stage, DiagnosticsProvider {
             if (all || !detector.isSettled(now) || frontPageProbes.containsKey(service)) {
                 judge(
                         detector,
-                        HealthyUndrainedBackends.of(
-                                Objects.requireNonNull(rotation.services().get(service)), inputs.health()::of),
+                        healthy(Objects.requireNonNull(rotation.services().get(service))),
                         now);
             }
         });
@@ -243,6 +251,13 @@ public final class OutlierDetectionStage implements Stage, DiagnosticsProvider {
         }
 
         return TimerCoalescer.pause(PACE);
+    }
+
+    /** In a dry run a backend gets its clients whatever the plan says. */
+    private HealthyUndrainedBackends healthy(BackendsInRotation.Pool pool) {
+        Stream<Backend> used =
+                dryRun ? pool.service().backends().stream().filter(backend -> !backend.isPaused()) : pool.readyOrHeld();
+        return HealthyUndrainedBackends.of(pool.service(), used, inputs.health()::of);
     }
 
     private static boolean isSite(BackendsInRotation.@Nullable Pool pool) {

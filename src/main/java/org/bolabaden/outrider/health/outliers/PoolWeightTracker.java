@@ -294,6 +294,10 @@ final class PoolWeightTracker {
         }
     }
 
+    Stream<BackendId> slow() {
+        return controller.slow();
+    }
+
     boolean refusesLoad() {
         return controller.refusesLoad();
     }

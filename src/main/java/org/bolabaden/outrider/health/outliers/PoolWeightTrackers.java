@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
@@ -85,6 +86,7 @@ public final class PoolWeightTrackers {
      */
     void step(
             BackendsInRotation rotation,
+            Function<BackendsInRotation.Pool, HealthyUndrainedBackends> serving,
             Map<BackendId, OutlierState> suspicions,
             NodeSettings.HealthChecks settings,
             boolean all,
@@ -100,8 +102,8 @@ public final class PoolWeightTrackers {
         boolean calm = busy.isEmpty() && suspicions.isEmpty();
         exceptionGuard.forEach(pools, now, (service, pool) -> {
             if ((all && !(calm && pool.mayWait(now))) || pool.isLively(now)) {
-                HealthyUndrainedBackends healthy = HealthyUndrainedBackends.of(
-                        Objects.requireNonNull(rotation.services().get(service)), inputs.health()::of);
+                HealthyUndrainedBackends healthy =
+                        serving.apply(Objects.requireNonNull(rotation.services().get(service)));
                 endRace(service, pool, now);
                 PoolBalancingConfig balancing = inputs.balancing().apply(healthy.service());
                 pool.step(
@@ -164,6 +166,10 @@ public final class PoolWeightTrackers {
 
     private static boolean isPool(BackendsInRotation.@Nullable Pool pool) {
         return pool != null && !pool.singlePrimary();
+    }
+
+    Set<BackendId> slow() {
+        return pools.values().stream().flatMap(PoolWeightTracker::slow).collect(Collectors.toSet());
     }
 
     boolean anyIsLively(Instant now) {

@@ -36,6 +36,7 @@ final class ServerWeightState {
     private double usualWhileWhole = Double.POSITIVE_INFINITY;
     private double loweredFor;
     private double reportedFor;
+    private boolean provenSlow;
     private boolean slow;
     private boolean failing;
     private WeightFeedbackLoop loop = new WeightFeedbackLoop();
@@ -102,10 +103,7 @@ final class ServerWeightState {
      * @return true if the server had been taken for slow, and that has passed within seconds
      */
     boolean adjust(PoolRequestTotals peers, Optional<String> suspicion, Step step) {
-        slow = step.rules().slowFloor().isPresent()
-                && times.isKnown()
-                && peers.hasTime()
-                && (times.provesSlowerThan(peers, caution(peers, step)) || slow);
+        slow = step.rules().slowFloor().isPresent() && times.isKnown() && peers.hasTime() && (provenSlow || slow);
         failing =
                 step.rules().errors() && peers.requests() >= 1 && (errors.provesWorseThan(peers.failing()) || failing);
         if (loop.isWhole() && !(peers.hasWholeShare() && (slow || failing || suspicion.isPresent()))) {
@@ -235,6 +233,12 @@ final class ServerWeightState {
                         step.trickle(), step.rules().slowFloor().orElseThrow().points() / 100.0);
     }
 
+    /** Restores a server that is compared with no other. */
+    void leaveAlone() {
+        provenSlow = false;
+        restore();
+    }
+
     /** Gives the server its whole weight. */
     void restore() {
         loop = new WeightFeedbackLoop();
@@ -252,5 +256,17 @@ final class ServerWeightState {
 
     static String millis(double seconds) {
         return Math.round(1e3 * seconds) + " ms";
+    }
+
+    /** Weighs the last reading, whether or not the server may lose weight for it. */
+    void compare(PoolRequestTotals peers, Step step) {
+        provenSlow = times.isKnown() && peers.hasTime() && times.provesSlowerThan(peers, caution(peers, step));
+    }
+
+    /** Returns true if its own requests say that it is slower than its peers. */
+    boolean isSlow() {
+        return (provenSlow && times.isKnown())
+                || lowered.filter(part -> part.ground() == ReducedWeight.Ground.SLOW)
+                        .isPresent();
     }
 }

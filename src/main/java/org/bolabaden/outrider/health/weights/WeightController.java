@@ -192,7 +192,7 @@ public final class WeightController {
 
     private Map<BackendId, ReducedWeight> spillOver(
             List<ServerTrafficSample> samples, boolean together, double elapsed) {
-        servers.values().forEach(ServerWeightState::restore);
+        servers.values().forEach(ServerWeightState::leaveAlone);
         spilloverLimits.keySet().retainAll(servers.keySet());
         Map<BackendId, ReducedWeight> lowered = new HashMap<>();
         for (ServerTrafficSample sample : samples) {
@@ -220,6 +220,13 @@ public final class WeightController {
     public boolean hasFailedLately(BackendId id) {
         ServerWeightState server = servers.get(id);
         return server != null && server.errors().rate() > NOTABLE_ERRORS;
+    }
+
+    /** Returns the servers whose requests prove them slow, whatever has become of their weight. */
+    public Stream<BackendId> slow() {
+        return servers.entrySet().stream()
+                .filter(one -> one.getValue().isSlow())
+                .map(Map.Entry::getKey);
     }
 
     /** Begins with a wait, because the servers refused load before Outrider's restart. */
@@ -285,7 +292,7 @@ public final class WeightController {
     private void adjust(
             List<ServerTrafficSample> serving, Set<BackendId> kept, Rules rules, double elapsed, double delay) {
         if (serving.size() < 2) {
-            serving.forEach(sample -> server(sample).restore());
+            serving.forEach(sample -> server(sample).leaveAlone());
             return;
         }
         caution = Math.max(1, caution * Math.exp(-elapsed / CAUTION_MEMORY));
@@ -300,9 +307,11 @@ public final class WeightController {
                 rules, trickle, rate() / all.shares(), tight ? MAX_CAUTION : caution, shedding, elapsed, delay);
         for (int at = 0; at < serving.size(); at++) {
             ServerTrafficSample sample = serving.get(at);
+            PoolRequestTotals peers = all.without(parts.get(at));
+            server(sample).compare(peers, step);
             if (kept.contains(sample.id())) {
                 server(sample).restore();
-            } else if (server(sample).adjust(all.without(parts.get(at)), sample.suspicion(), step)) {
+            } else if (server(sample).adjust(peers, sample.suspicion(), step)) {
                 caution = Math.min(2 * caution, MAX_CAUTION);
             }
         }

@@ -7,6 +7,7 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
+import org.bolabaden.outrider.health.drain.DrainRefusedException;
 import org.bolabaden.outrider.report.api.access.TooManyWrongTokensException;
 import org.bolabaden.outrider.report.api.json.StatusJson;
 import org.jboss.logging.Logger;
@@ -21,7 +22,10 @@ public class ErrorResponses {
 
     @ServerExceptionMapper
     Response refused(WebApplicationException refused) {
-        Response problem = problem(refused.getResponse().getStatus(), Optional.ofNullable(refused.getMessage()));
+        Response problem = problem(
+                refused.getResponse().getStatus(),
+                Optional.ofNullable(refused.getMessage()),
+                refused.getCause() instanceof DrainRefusedException drain ? drain.consents() : List.of());
         // Keep the WWW-Authenticate header, which says what credentials are required and carries the nonce for peers.
         List<Object> challenges = refused.getResponse().getHeaders().get(HttpHeaders.WWW_AUTHENTICATE);
         if (challenges != null) {
@@ -43,7 +47,7 @@ public class ErrorResponses {
     @ServerExceptionMapper
     Response failed(RuntimeException failed) {
         LOG.error("a request failed", failed);
-        return problem(500, Optional.empty());
+        return problem(500, Optional.empty(), List.of());
     }
 
     /** Returns problem JSON for code that responds outside the REST layer. */
@@ -68,11 +72,11 @@ public class ErrorResponses {
         };
     }
 
-    private static Response problem(int status, Optional<String> detail) {
+    private static Response problem(int status, Optional<String> detail, List<String> consents) {
         String title = title(status);
         return Response.status(status)
                 .type(MEDIA_TYPE)
-                .entity(new StatusJson.Problem("about:blank", title, status, detail.orElse(title)))
+                .entity(new StatusJson.Problem("about:blank", title, status, detail.orElse(title), consents))
                 .build();
     }
 }

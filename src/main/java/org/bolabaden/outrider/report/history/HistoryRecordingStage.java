@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
@@ -18,6 +19,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.traffic.DryRunObserver;
 import org.bolabaden.outrider.apply.haproxy.traffic.Observation;
@@ -45,7 +47,7 @@ import org.bolabaden.outrider.support.observe.Traffic;
  */
 public final class HistoryRecordingStage implements Stage {
 
-    // A power cut loses at most this much of the uptime. Writing more often would wear an SD card for nothing.
+    // The uptime is written when an outage begins or ends, and else this seldom, to spare an SD card.
     private static final Duration BETWEEN_WRITES = Duration.ofMinutes(5);
     static final long INCIDENT_BYTES = 2_000_000;
     private static final int MAX_UNWRITTEN = 5_000;
@@ -133,9 +135,7 @@ public final class HistoryRecordingStage implements Stage {
                 bug -> log.emit(Event.warn("internal_fault").reason("history: " + bug)));
     }
 
-    // The history's worker has no heartbeat: a disk that hangs here is no reason to restart the process that manages
-    // the
-    // proxies.
+    // No heartbeat: a disk that hangs here is no reason to restart the process that manages the proxies.
     @Override
     public void start() {
         worker.start();
@@ -188,12 +188,14 @@ public final class HistoryRecordingStage implements Stage {
             countSkippedIterations();
             Sample sample = samples.get();
             Instant now = clock.instant();
+            boolean turned = !down(services).equals(down(sample.overview().services()));
             take(sample, now);
             series.see(sample.servers(), now);
             countTraffic(totals.get(), now);
             disk.write(() -> write(
                     now,
-                    uptimes.isAnotherDay(now)
+                    turned
+                            || uptimes.isAnotherDay(now)
                             || Duration.between(uptimeWritten, now).abs().compareTo(BETWEEN_WRITES) >= 0));
             uptimes.count(sample.overview(), sample.micros(), now);
             return sample;
@@ -220,6 +222,12 @@ public final class HistoryRecordingStage implements Stage {
         sample.unproven().forEach((backend, since) -> since.ifPresent(at -> down.putIfAbsent(backend, at)));
         unwritten.addAll(open.see(sample.overview().causes(), sample.overview().suppression(), now));
         unwritten.subList(0, Math.max(0, unwritten.size() - MAX_UNWRITTEN)).clear();
+    }
+
+    private static Set<String> down(Map<String, Condition> conditions) {
+        return conditions.keySet().stream()
+                .filter(name -> conditions.get(name) == Condition.DOWN)
+                .collect(Collectors.toSet());
     }
 
     private synchronized void countTraffic(Map<String, Traffic> counters, Instant now) {

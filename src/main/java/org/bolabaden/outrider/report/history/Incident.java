@@ -62,7 +62,12 @@ public record Incident(
     }
 
     String key() {
-        return kind + " " + subject;
+        return key(kind, subject);
+    }
+
+    /** A service's outage is one incident, whether its checks tell of it or its container's node does. */
+    static String key(String kind, String subject) {
+        return (kind.equals(CauseKind.GONE.word()) ? CauseKind.SERVICE.word() : kind) + " " + subject;
     }
 
     /** Returns true if each word is in its text, its cause, its names or its beginning, in any letter case. */

@@ -33,8 +33,15 @@ final class OpenIncidents {
      * @param seen when it was last seen
      * @param earlier true if only an earlier process has seen it
      * @param counts true once it has lasted long enough to be an incident
+     * @param told true once the node of its container has said what happened
      */
-    private record Entry(Incident incident, Instant noticed, Instant seen, boolean earlier, boolean counts) {}
+    private record Entry(
+            Incident incident, Instant noticed, Instant seen, boolean earlier, boolean counts, boolean told) {
+        /** Until it counts its words may be bettered, unless the container's own node has given them. */
+        Incident goesOn(Cause cause) {
+            return counts || told ? incident.goesOn(cause) : Incident.of(cause.began(incident.began()));
+        }
+    }
 
     /**
      * Continues the incidents that an earlier process left open.
@@ -43,7 +50,7 @@ final class OpenIncidents {
      */
     OpenIncidents(List<Incident> earlier, Instant seen, Instant started) {
         this.started = started;
-        earlier.forEach(incident -> open.put(incident.key(), new Entry(incident, Instant.MIN, seen, true, true)));
+        earlier.forEach(incident -> open.put(incident.key(), new Entry(incident, Instant.MIN, seen, true, true, true)));
     }
 
     /**
@@ -62,13 +69,15 @@ final class OpenIncidents {
             if (oneCrash || cause.condition() == Condition.WELL || NotReadyDiagnostics.includes(cause)) {
                 continue;
             }
-            Entry before = gone.remove(cause.key());
+            String key = Incident.key(cause.kind().word(), cause.subject());
+            boolean told = cause.marks().contains(Cause.Mark.OWNERS_REMEDY);
+            Entry before = gone.remove(key);
             open.put(
-                    cause.key(),
+                    key,
                     before == null
-                            ? new Entry(Incident.of(cause), now, now, false, false)
+                            ? new Entry(Incident.of(cause), now, now, false, false, told)
                             : new Entry(
-                                    before.counts() ? before.incident.goesOn(cause) : Incident.of(dated(cause)),
+                                    before.goesOn(cause),
                                     before.noticed,
                                     now,
                                     false,
@@ -76,7 +85,8 @@ final class OpenIncidents {
                                             || !now.isBefore(before.noticed.plus(
                                                     grace.covers(cause)
                                                             ? RedeployAlertSuppression.MAX_UPDATE
-                                                            : MIN_DURATION))));
+                                                            : MIN_DURATION)),
+                                    told || before.told));
         }
         gone.values().removeIf(entry -> entry.earlier && now.isBefore(started.plus(SETTLING)));
         open.keySet().removeAll(gone.keySet());
@@ -97,7 +107,7 @@ final class OpenIncidents {
 
     /** Returns the cause with the time at which it began, even if that was before this process started. */
     Cause dated(Cause cause) {
-        Entry known = open.get(cause.key());
+        Entry known = open.get(Incident.key(cause.kind().word(), cause.subject()));
         return known == null ? cause : cause.began(known.incident.began());
     }
 }

@@ -226,10 +226,10 @@ final class NodeFaultDiagnoser {
                         why,
                         withDns(
                                 node,
-                                "Start " + proxy + " on " + name + ". If it is already running, correct "
+                                "Start " + proxy + " on " + name + ". If it runs already, "
                                         + (proxy.equals(OverviewInput.HAPROXY)
-                                                ? "haproxy.socket in watcher.yaml there. HAProxy needs 'stats socket ADDRESS mode 660 level admin' for that address."
-                                                : "traefik.api in watcher.yaml there.")))
+                                                ? "it needs 'stats socket ADDRESS mode 660 level admin' at the address that Outrider uses."
+                                                : "correct traefik.api in watcher.yaml there.")))
                 .as(Condition.DOWN, services)
                 .effect("its clients get nothing")
                 .recovery(proxy + " on " + name + " is back")

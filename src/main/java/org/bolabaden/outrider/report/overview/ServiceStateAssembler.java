@@ -35,12 +35,18 @@ record ServiceStateAssembler(NodeState state) {
     List<OverviewInput.OfService> only(Predicate<Service> wanted) {
         return Stream.concat(
                         state.plan().services().values().stream()
-                                .filter(service -> wanted.test(service.service()))
+                                .filter(service -> wanted.test(service.service()) && !isSpare(service))
                                 .map(service -> service(service, state.proxies().served(service))),
                         state.plan().fleet().passthrough().stream()
                                 .filter(name -> wanted.test(name.service()))
                                 .map(this::ofPassthrough))
                 .toList();
+    }
+
+    /** A backend without clients and without a server that is up is no outage, and no maintenance either. */
+    private boolean isSpare(ServicePlan plan) {
+        return plan.service().isUnused()
+                && plan.servers().stream().noneMatch(state.proxies().served(plan)::serving);
     }
 
     /** Returns true if the plan has one server for all clients, and the proxy sends clients to another. */

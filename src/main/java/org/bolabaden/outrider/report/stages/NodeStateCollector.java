@@ -76,7 +76,11 @@ public final class NodeStateCollector {
                 now,
                 latestPlan.expected(),
                 healthTracker.snapshot(),
-                EventMutingRules.planned(configuration.services(), drainManager.inForce(), now));
+                EventMutingRules.planned(
+                        configuration.services(),
+                        drainManager.inForce(),
+                        configuration.settings().haproxy().observed(),
+                        now));
         Map<String, String> deadProxies = proxyWatch.dead();
         configurationFaults.addRegistryTo(found);
         finders.forEach(finder -> finder.addTo(found));

@@ -89,7 +89,7 @@ final class OutputsFixture {
         runner = new ProcessRunner();
         outputs = new OutputUpdater(
                 new Renderer(rendering),
-                new OutputStateStore(stateDir, events, () -> now),
+                new OutputStateStore(stateDir, events, () -> now, () -> {}),
                 checks,
                 Map.of(ProxyKind.HAPROXY, haproxy, ProxyKind.TRAEFIK, this::reload, ProxyKind.OTHER, this::reload),
                 runner,
@@ -186,7 +186,7 @@ final class OutputsFixture {
     }
 
     List<Path> history(Template template) {
-        return new OutputStateStore(stateDir, events, () -> now).history(template.output());
+        return new OutputStateStore(stateDir, events, () -> now, () -> {}).history(template.output());
     }
 
     void later(Duration time) {

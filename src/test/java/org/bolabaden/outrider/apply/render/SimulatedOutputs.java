@@ -34,7 +34,7 @@ public final class SimulatedOutputs {
             InstantSource clock) {
         return new OutputUpdater(
                 RENDERER,
-                new OutputStateStore(memory, events, clock),
+                new OutputStateStore(memory, events, clock, () -> {}),
                 checks,
                 reloads,
                 runner,

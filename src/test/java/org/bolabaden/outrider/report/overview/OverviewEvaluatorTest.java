@@ -66,7 +66,7 @@ class OverviewEvaluatorTest {
                 plan,
                 Map.of(BACKEND.id(), BackendHealth.adopted(NOW, InetAddress.getLoopbackAddress())),
                 BackendsReceivingTraffic.SILENT,
-                EventMutingRules.planned(new Registry("1", Map.of(), Map.of(), false), Drains.NONE, NOW),
+                EventMutingRules.planned(new Registry("1", Map.of(), Map.of(), false), Drains.NONE, false, NOW),
                 List.of(new OverviewInput.OfNode("alder", OverviewInput.Contact.ANSWERS, NOW, "", Map.of(), false)),
                 Optional.empty(),
                 Map.of(),

@@ -99,7 +99,7 @@ final class SimulatedOverview {
                 checks.entrySet().stream()
                         .collect(Collectors.toMap(Map.Entry::getKey, check -> health(check.getValue()))),
                 BackendsReceivingTraffic.SILENT,
-                EventMutingRules.planned(running.registry(), drains, now),
+                EventMutingRules.planned(running.registry(), drains, false, now),
                 nodes,
                 Optional.empty(),
                 Map.of(),

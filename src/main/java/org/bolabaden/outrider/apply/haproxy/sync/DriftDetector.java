@@ -62,13 +62,12 @@ final class DriftDetector {
 
     /**
      * Returns true if the command sets a weight whose desired value has changed under the same plan, because HAProxy
-     * found other servers up or down. Such a command is not reported as drift.
+     * found other servers up or down, or has a new one. Such a command is not reported as drift.
      */
     private static boolean follows(
             RuntimeApiCommand command, DesiredState.@Nullable Server before, DesiredState.@Nullable Server now) {
         return (command instanceof SetWeight || command instanceof SetFullWeight)
-                && before != null
                 && now != null
-                && !before.weight().equals(now.weight());
+                && (before == null || !before.weight().equals(now.weight()));
     }
 }

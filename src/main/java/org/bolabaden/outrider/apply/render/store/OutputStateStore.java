@@ -35,6 +35,7 @@ import org.bolabaden.outrider.support.files.FileContent;
 public final class OutputStateStore {
     private final Path directory;
     private final Faults faults;
+    private final Runnable again;
     private final InstantSource clock;
     private final Map<Path, OutputState> unsaved = new HashMap<>();
     private final List<Fault> ofRound = new ArrayList<>();
@@ -43,8 +44,10 @@ public final class OutputStateStore {
      * Creates the store without touching the disk.
      *
      * @param directory is created when it is first needed
+     * @param again asks for another round, while something could not be saved
      */
-    public OutputStateStore(Path directory, EventSink events, InstantSource clock) {
+    public OutputStateStore(Path directory, EventSink events, InstantSource clock, Runnable again) {
+        this.again = again;
         this.directory = directory;
         this.faults = new Faults(events);
         this.clock = clock;
@@ -117,7 +120,7 @@ public final class OutputStateStore {
 
         } catch (IOException full) {
             unsaved.put(output, state);
-            refuse(FailureReportingStateWriter::unwritten, home, full);
+            refuse(this::unwritten, home, full);
             forget(home.resolve("record.json"));
         }
     }
@@ -130,7 +133,7 @@ public final class OutputStateStore {
         try {
             Files.deleteIfExists(outdated);
         } catch (IOException readOnly) {
-            refuse(FailureReportingStateWriter::unwritten, outdated, readOnly);
+            refuse(this::unwritten, outdated, readOnly);
         }
     }
 
@@ -172,7 +175,7 @@ public final class OutputStateStore {
             }
             return state.history(next.entries());
         } catch (IOException full) {
-            refuse(FailureReportingStateWriter::unwritten, home, full);
+            refuse(this::unwritten, home, full);
             return state;
         }
     }
@@ -216,7 +219,7 @@ public final class OutputStateStore {
             AtomicFile.replace(file, FileContent.of(refusedText.text()).bytes());
             return Optional.of(file);
         } catch (IOException full) {
-            refuse(FailureReportingStateWriter::unwritten, file, full);
+            refuse(this::unwritten, file, full);
             return Optional.empty();
         }
     }
@@ -226,7 +229,7 @@ public final class OutputStateStore {
         try {
             Files.deleteIfExists(rejected(output));
         } catch (IOException readOnly) {
-            refuse(FailureReportingStateWriter::unwritten, rejected(output), readOnly);
+            refuse(this::unwritten, rejected(output), readOnly);
         }
     }
 
@@ -264,7 +267,7 @@ public final class OutputStateStore {
                 return Optional.empty();
             }
         } catch (IOException full) {
-            refuse(FailureReportingStateWriter::unwritten, directory, full);
+            refuse(this::unwritten, directory, full);
             return Optional.empty();
         }
     }
@@ -273,7 +276,7 @@ public final class OutputStateStore {
         try {
             lock.close();
         } catch (IOException broken) {
-            refuse(FailureReportingStateWriter::unwritten, directory, broken);
+            refuse(this::unwritten, directory, broken);
         }
     }
 
@@ -298,6 +301,10 @@ public final class OutputStateStore {
         return dot < 1 ? "" : name.substring(dot);
     }
 
+    private Fault unwritten(String why) {
+        return FailureReportingStateWriter.unwritten(why).retriedBy(again);
+    }
+
     private static Fault damaged(String why) {
         return Fault.of(Event.warn("state_unreadable").reason(why));
     }
@@ -308,10 +315,5 @@ public final class OutputStateStore {
                         file + ": " + ErrorText.reason(why)
                                 + "; the proxies' files are still written, but no history is kept and manual edits are not noticed after a restart; check state_dir"));
         faults.set(ofRound);
-    }
-
-    /** Returns true if the last round could not save all, so that another one is needed. */
-    public boolean isBehind() {
-        return faults.present().stream().anyMatch(fault -> fault.cause().isPresent());
     }
 }

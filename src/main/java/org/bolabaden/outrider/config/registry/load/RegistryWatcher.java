@@ -41,6 +41,7 @@ public final class RegistryWatcher implements Stage {
     private static final Duration FIRST_POLL = Duration.ofMillis(250);
     private static final Duration IDLE = Duration.ofMillis(500);
     private static final Duration BESIDE_INOTIFY = Duration.ofSeconds(2);
+    private static final Duration RETRY = Duration.ofSeconds(10);
     private static final Duration SETTLING = Duration.ofMillis(50);
     private final Supplier<Set<Path>> watched;
     private final Runnable changed;
@@ -48,6 +49,8 @@ public final class RegistryWatcher implements Stage {
     private final PeriodicWorker worker;
     private final EventSink events;
     private final BooleanSupplier requested;
+    private final BooleanSupplier rejected;
+    private Deadline retry = Deadline.now();
     private volatile Optional<FileChangeWaiter> hints = Optional.empty();
 
     // The fingerprints of the last poll, used only by the watcher's thread. The map starts empty, so that the first
@@ -82,6 +85,7 @@ public final class RegistryWatcher implements Stage {
      *
      * @param watched supplies the paths to watch before each poll, see {@link ConfigurationDirectory#watched}
      * @param requested is asked once before each poll; if true, the poll reports a change even if it sees none
+     * @param rejected whether the last load failed; it is then repeated, since its cause may lie outside the files
      * @param changed called on the watcher's thread after a change, never twice at once; it should load the
      *     configuration again
      * @param settleTime supplies the waiting times at each change
@@ -90,11 +94,13 @@ public final class RegistryWatcher implements Stage {
     public RegistryWatcher(
             Supplier<Set<Path>> watched,
             BooleanSupplier requested,
+            BooleanSupplier rejected,
             Runnable changed,
             Supplier<SettleTime> settleTime,
             EventSink events) {
         this.watched = watched;
         this.requested = requested;
+        this.rejected = rejected;
         this.changed = changed;
         this.settleTime = settleTime;
         this.events = events;
@@ -142,11 +148,12 @@ public final class RegistryWatcher implements Stage {
             events.emit(Event.info("reload_requested").reason("SIGHUP: the configuration files are read again"));
         }
         Map<Path, FileChangeFingerprint> now = poll();
-        boolean differs = reloadRequested || differ(known, now);
+        boolean differs = reloadRequested || differ(known, now) || (retry.hasPassed() && rejected.getAsBoolean());
         known = differs ? settle(now) : now;
         if (differs) {
             hints.ifPresent(inotify -> inotify.follow(known.keySet()));
             changed.run();
+            retry = Deadline.after(RETRY);
         }
         if (hints.isEmpty() || differs) {
             return differs ? SETTLING : TimerCoalescer.pause(IDLE);

@@ -46,6 +46,7 @@ public final class RegistryReloader {
     private Optional<RollbackPinnedRegistry> lastPinned = Optional.empty();
     private volatile Configuration running;
     private volatile Optional<SuspiciousRegistryChange> heldChange = Optional.empty();
+    private volatile boolean failed;
     private volatile String intended = "";
 
     /**
@@ -129,6 +130,11 @@ public final class RegistryReloader {
         }
     }
 
+    /** Returns true if the last load found an error. */
+    public boolean isRejected() {
+        return failed;
+    }
+
     /** Returns whether the files are held back because the change looks like an accident. */
     public boolean isHeld() {
         return heldChange.isPresent();
@@ -183,6 +189,7 @@ public final class RegistryReloader {
                 force,
                 (ran, next) -> massRemoval(reading.settings(), ran.registry(), next)
                         .or(() -> suspect(reading.settings(), ran, next, present.isPresent())));
+        failed = decision instanceof RegistryReloadDecision.Reject;
         heldChange =
                 decision instanceof RegistryReloadDecision.Hold hold ? Optional.of(hold.change()) : Optional.empty();
         return switch (decision) {
@@ -192,8 +199,11 @@ public final class RegistryReloader {
                 yield take(take.reading(), present);
             }
             case RegistryReloadDecision.Stay stay -> {
-                count(stay);
+                Optional<String> known = error();
                 configEvents.stay(stay, pinned, present.map(Configuration::registry), reading.settings());
+                if (!failed || !error().equals(known)) {
+                    count(stay);
+                }
                 NodeSettings settings = pinned.isPresent()
                         ? reading.settings()
                         : present.map(Configuration::settings).orElse(reading.settings());

@@ -11,11 +11,15 @@ import org.bolabaden.outrider.config.registry.Backend;
  * @param failing why requests fail there, whatever its checks say
  */
 public record BackendTrafficDetails(
-        Optional<List<ServiceJson.Container>> containers, Optional<Integer> responseMicros, Optional<String> failing) {
+        Optional<List<ServiceJson.Container>> containers,
+        Optional<Integer> responseMicros,
+        Optional<String> failing,
+        boolean slow) {
     /** Looks the details up. */
     public interface Source {
         /** Knows nothing, as without a sidecar. */
-        Source NOTHING = (_, _) -> new BackendTrafficDetails(Optional.empty(), Optional.empty(), Optional.empty());
+        Source NOTHING =
+                (_, _) -> new BackendTrafficDetails(Optional.empty(), Optional.empty(), Optional.empty(), false);
 
         /** Returns the details of a backend, which does or does not get this node's requests now. */
         BackendTrafficDetails of(Backend backend, boolean serving);

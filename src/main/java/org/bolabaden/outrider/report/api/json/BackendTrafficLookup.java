@@ -23,7 +23,8 @@ record BackendTrafficLookup(
             return new BackendTrafficDetails(
                     Optional.of(owner.containers()).filter(all -> !all.isEmpty()),
                     outlierStage.responseMicros(backend.id()),
-                    failing.why(backend.id(), serving, owner.faults()).or(owner::ejection));
+                    failing.why(backend.id(), serving, owner.faults()).or(owner::ejection),
+                    outlierStage.isSlow(backend.id()));
         };
     }
 }

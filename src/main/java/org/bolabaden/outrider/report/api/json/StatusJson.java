@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.report.api.json;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.quarkus.arc.All;
 import io.quarkus.runtime.annotations.RegisterForReflection;
@@ -174,7 +175,12 @@ public final class StatusJson {
      * An error as RFC 9457 defines it. It is declared here for the native build, which cannot find it in any method's
      * return type.
      */
-    public record Problem(String type, String title, int status, String detail) {}
+    public record Problem(
+            String type,
+            String title,
+            int status,
+            String detail,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> consents) {}
 
     public Status status() {
         List<ServiceJson.Service> services = serviceJson.services(ListedBackends.NOTABLE);

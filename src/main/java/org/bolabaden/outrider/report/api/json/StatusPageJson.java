@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.LocalHaproxy;
+import org.bolabaden.outrider.apply.haproxy.desired.AllowedActions;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.FollowedServer;
 import org.bolabaden.outrider.config.registry.HostPathRoute;
@@ -29,7 +30,6 @@ import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
-import org.bolabaden.outrider.health.weights.ReducedWeight;
 import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
 import org.bolabaden.outrider.plan.EventMutingRules;
 import org.bolabaden.outrider.plan.LatestPlan;
@@ -126,6 +126,7 @@ public final class StatusPageJson {
      * @param discovered present for a site of Traefik's labels, whose checks tell nothing of the application's speed
      * @param label how the page names a wildcard host, such as {@code *.apps.example.org}
      * @param crashed for each node whose copy has crashed and is no backend any more, what Docker says of it
+     * @param actions what Outrider may do to its backend in a hand-written haproxy.cfg
      */
     record Row(
             String name,
@@ -142,7 +143,8 @@ public final class StatusPageJson {
             Optional<Traffic> traffic,
             Optional<Boolean> discovered,
             Optional<String> label,
-            Optional<Map<String, String>> crashed) {}
+            Optional<Map<String, String>> crashed,
+            Optional<String> actions) {}
 
     /**
      * One backend on the status page. {@code status}, {@code state} and {@code weight} are as in
@@ -165,7 +167,7 @@ public final class StatusPageJson {
      * @param servesItsNode present if it stands by here only because it is another node's copy, and that node's
      *     Outrider reports no fault of it or of the proxies there
      * @param share the percentage of its usual share of the clients that the plan leaves it; absent if it has all
-     * @param reduced why it has only that share
+     * @param slow present while its requests prove it slower than the others
      */
     record Cell(
             String backend,
@@ -188,7 +190,7 @@ public final class StatusPageJson {
             Optional<String> withheld,
             Optional<Boolean> servesItsNode,
             Optional<Integer> share,
-            Optional<String> reduced) {}
+            Optional<Boolean> slow) {}
 
     /**
      * Returns the data for the status page.
@@ -222,8 +224,11 @@ public final class StatusPageJson {
         private final Map<BackendId, BackendHealth> health = healthTracker.snapshot();
         private final Overview overview = overviewStage.judge().overview();
         private final BackendsReceivingTraffic proxies = localHaproxy.proxies();
-        private final EventMutingRules planned =
-                EventMutingRules.planned(configuration.services(), drainManager.inForce(), Instant.now());
+        private final EventMutingRules planned = EventMutingRules.planned(
+                configuration.services(),
+                drainManager.inForce(),
+                configuration.settings().haproxy().observed(),
+                Instant.now());
         private final BackendTrafficDetails.Source details = trafficDetails.now();
         private final Map<ServiceName, Map<String, String>> crashed =
                 serviceDetails.crashedCopies(latestPlan.expected());
@@ -262,7 +267,8 @@ public final class StatusPageJson {
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),
-                    Optional.ofNullable(crashed.get(passthrough.service().name())));
+                    Optional.ofNullable(crashed.get(passthrough.service().name())),
+                    Optional.empty());
         }
 
         private Row row(ServicePlan plan) {
@@ -288,7 +294,11 @@ public final class StatusPageJson {
                             .map(DiscoveredRoute::host)
                             .filter(ClaimedHost::isPattern)
                             .map(host -> service.name().value().replace(host.sample(), host.text())),
-                    Optional.ofNullable(crashed.get(service.name())));
+                    Optional.ofNullable(crashed.get(service.name())),
+                    localHaproxy
+                            .stage()
+                            .map(haproxy -> haproxy.actions().get(service.name()))
+                            .map(AllowedActions::summary));
         }
 
         /**
@@ -345,7 +355,7 @@ public final class StatusPageJson {
                     served.withheld(server),
                     Optional.of(true).filter(_ -> servesItsNode(server)),
                     server.share().map(share -> share.percent().points()),
-                    server.share().map(ReducedWeight::evidence));
+                    Optional.of(true).filter(_ -> traffic.slow()));
         }
 
         /** Each node serves its own copy first. A backup and a copy without the turn stand by at every node. */

@@ -29,7 +29,7 @@ class OutputStateStoreTest {
     private final List<Event> events = new ArrayList<>();
 
     private OutputStateStore store() {
-        return new OutputStateStore(directory, events::add, () -> Instant.parse("2026-11-22T21:00:00Z"));
+        return new OutputStateStore(directory, events::add, () -> Instant.parse("2026-11-22T21:00:00Z"), () -> {});
     }
 
     private static OutputText rendered(String text, String structure) {
@@ -123,7 +123,7 @@ class OutputStateStoreTest {
 
         assertThat(alone).isTrue();
         Path file = Files.writeString(directory.resolve("file"), "");
-        assertThat(new OutputStateStore(file, events::add, Instant::now).withLock(() -> "done"))
+        assertThat(new OutputStateStore(file, events::add, Instant::now, () -> {}).withLock(() -> "done"))
                 .isEqualTo("done");
         assertThat(events).extracting(Event::name).containsExactly("state_not_written");
     }
@@ -131,7 +131,7 @@ class OutputStateStoreTest {
     @Test
     void aFailedWriteIsRepeatedOnceTheDirectoryIsWritable() throws IOException {
         Path late = Files.writeString(directory.resolve("file"), "");
-        OutputStateStore store = new OutputStateStore(late, events::add, Instant::now);
+        OutputStateStore store = new OutputStateStore(late, events::add, Instant::now, () -> {});
         OutputState state = OutputState.NONE.live(Optional.of("mark"));
         store.withLock(() -> {
             store.save(OUTPUT, state);
@@ -142,7 +142,7 @@ class OutputStateStoreTest {
         store.withLock(() -> "");
         store.withLock(() -> "");
 
-        assertThat(new OutputStateStore(late, events::add, Instant::now).state(OUTPUT))
+        assertThat(new OutputStateStore(late, events::add, Instant::now, () -> {}).state(OUTPUT))
                 .isEqualTo(state);
         assertThat(events).extracting(Event::name).containsExactly("state_not_written", "state_written");
     }

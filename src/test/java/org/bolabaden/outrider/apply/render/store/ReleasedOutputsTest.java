@@ -28,7 +28,8 @@ class ReleasedOutputsTest {
         OutputStateStore store = new OutputStateStore(
                 Released.copyOf(release.resolve("state/outputs"), directory.resolve("outputs")),
                 complaints::add,
-                InstantSource.system());
+                InstantSource.system(),
+                () -> {});
         for (String name : List.of("0-haproxy-tcp.cfg", "1-haproxy-http.cfg")) {
             FileContent file =
                     FileContent.read(release.resolve("outputs").resolve(name)).orElseThrow();

@@ -42,7 +42,12 @@ class RegistryWatcherTest {
         write(configuration, "a");
         directory = new ConfigurationDirectory(configuration, java.util.Map.of());
         watcher = new RegistryWatcher(
-                directory::watched, () -> false, this::load, () -> RegistryWatcher.SettleTime.PLAIN, told::set);
+                directory::watched,
+                () -> false,
+                () -> false,
+                this::load,
+                () -> RegistryWatcher.SettleTime.PLAIN,
+                told::set);
         load();
         watcher.start();
         await().until(() -> loads.get() == 2);
@@ -121,6 +126,7 @@ class RegistryWatcherTest {
         try (RegistryWatcher second = new RegistryWatcher(
                 directory::watched,
                 () -> false,
+                () -> false,
                 () -> {
                     if (calls.incrementAndGet() == 1) {
                         throw failure;
@@ -146,8 +152,8 @@ class RegistryWatcherTest {
         AtomicInteger seen = new AtomicInteger();
         RegistryWatcher.SettleTime timeout =
                 new RegistryWatcher.SettleTime(Duration.ofMillis(600), Duration.ofSeconds(30), Duration.ofSeconds(3));
-        try (RegistryWatcher patient =
-                new RegistryWatcher(directory::watched, () -> false, seen::incrementAndGet, () -> timeout, told::set)) {
+        try (RegistryWatcher patient = new RegistryWatcher(
+                directory::watched, () -> false, () -> false, seen::incrementAndGet, () -> timeout, told::set)) {
             patient.start();
             await().until(() -> seen.get() == 1);
             for (int i = 0; i < 8; i++) {
@@ -174,7 +180,12 @@ class RegistryWatcherTest {
         RegistryWatcher.SettleTime patient =
                 new RegistryWatcher.SettleTime(Duration.ofMillis(100), Duration.ofSeconds(30), Duration.ofSeconds(30));
         watcher = new RegistryWatcher(
-                directory::watched, () -> false, () -> there.add(Files.exists(file)), () -> patient, told::set);
+                directory::watched,
+                () -> false,
+                () -> false,
+                () -> there.add(Files.exists(file)),
+                () -> patient,
+                told::set);
 
         watcher.start();
         Files.delete(file);

@@ -181,6 +181,7 @@ class RegistryRollbackTest {
         try (RegistryWatcher watcher = new RegistryWatcher(
                 stage::watched,
                 () -> false,
+                () -> false,
                 reports::incrementAndGet,
                 () -> RegistryWatcher.SettleTime.PLAIN,
                 e -> {})) {
