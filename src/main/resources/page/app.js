@@ -117,7 +117,7 @@ function show() {
   nodes.render(known, open);
   matrix.render(known);
   files.render(page, events.remembered());
-  keepingFocus(() => drains.render(known, changed));
+  keepingFocus(document.getElementById("drains"), () => drains.render(known, changed));
   details.refresh(known);
   text(document.getElementById("node"), page.node);
 }

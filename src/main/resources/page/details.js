@@ -68,7 +68,7 @@ export async function refresh(known) {
   if (subject !== about || turn < settled) return;
   settled = turn;
   morph(body, parts);
-  if (drainable.length > 0) keepingFocus(() => offer(known, drainable, acts, done));
+  if (drainable.length > 0) keepingFocus(acts, () => offer(known, drainable, acts, done));
 }
 
 const failure = (why) => ({ parts: [el("p", { "data-kind": "bad", role: "alert" }, why)], drainable: [] });

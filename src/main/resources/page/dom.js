@@ -46,13 +46,14 @@ export function attribute(element, name, value) {
   else if (element.getAttribute(name) !== value) element.setAttribute(name, value);
 }
 
-/** Makes a change. If that takes the focused element away, the nearest control that is left gets the focus. */
-export function keepingFocus(change) {
-  const around = [];
-  for (let at = document.activeElement; at && at !== document.documentElement; at = at.parentElement) around.push(at);
+/** Changes a part of the page. If that takes the focused element away, the part's first button gets the focus, or the nearest one. */
+export function keepingFocus(part, change) {
+  const focused = document.activeElement;
   change();
-  if (around[0]?.checkVisibility() ?? true) return;
-  around.values().flatMap((at) => at.querySelectorAll("button, a[href], input")).find((one) => one.tabIndex >= 0 && one.checkVisibility())?.focus();
+  for (let around = part; around && focused && !focused.checkVisibility(); around = around.parentElement) {
+    const next = [...around.querySelectorAll("button")].find((one) => one.tabIndex >= 0 && one.checkVisibility());
+    if (next) return next.focus();
+  }
 }
 
 // moveBefore keeps the element's focus, but not every browser has it.

@@ -122,7 +122,7 @@ function form(targets, said, done, dryRun) {
   const row = el("div", { class: "row" }, el("button", { type: "submit" }, "Drain"));
   const way = ({ label, fields }) =>
     el("button", { type: "button", class: "danger", onclick: () => drain(Object.fromEntries(fields.map((field) => [field, true]))) }, label);
-  const offerWays = (refused) => keepingFocus(() => morph(row, row.firstChild.cloneNode(true), refused ? waysPast(refused).map(way) : []));
+  const offerWays = (refused) => keepingFocus(row, () => morph(row, row.firstChild.cloneNode(true), refused ? waysPast(refused).map(way) : []));
 
   async function drain(body) {
     if (reason.value.trim()) body.reason = reason.value.trim();

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.health.drain.DrainRefusedException;
 import org.bolabaden.outrider.health.drain.DrainRequest;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 
-/** What follows a drain besides this node's HAProxy: Traefik and the other nodes. The defaults follow nothing. */
+/** What follows a drain besides this node's HAProxy: Traefik and the other nodes. */
 public interface DrainFollower {
     /** The closing of a whole site, whose clients get a maintenance page. */
     @FunctionalInterface
@@ -23,28 +23,20 @@ public interface DrainFollower {
     }
 
     /** Passes a change of this node's drains on. Never blocks. */
-    default void onChange() {}
+    void onChange();
 
     /** Returns true if another node answers, and so would follow a drain. */
-    default boolean reachesPeers() {
-        return false;
-    }
+    boolean reachesPeers();
 
     /** Returns the backends that are healthy although this node does not check them. */
-    default Set<BackendId> healthyCopies() {
-        return Set.of();
-    }
+    Set<BackendId> healthyCopies();
 
     /** Returns how the site that the target names is closed; empty if it names none with a maintenance page. */
-    default Optional<SiteClosing> site(DrainTarget target, Consumer<String> warnings) {
-        return Optional.empty();
-    }
+    Optional<SiteClosing> site(DrainTarget target, Consumer<String> warnings);
 
     /** Adds the sessions of drained backends that HAProxy does not know. */
-    default void addSessions(Map<BackendId, BackendSessionCounter.Busy> busy) {}
+    void addSessions(Map<BackendId, BackendSessionCounter.Busy> busy);
 
     /** Returns a warning if those sessions cannot be counted on this host. */
-    default Optional<String> uncounted() {
-        return Optional.empty();
-    }
+    Optional<String> uncounted();
 }

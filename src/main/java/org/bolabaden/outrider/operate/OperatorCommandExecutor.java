@@ -149,7 +149,7 @@ public final class OperatorCommandExecutor {
     }
 
     /**
-     * Starts or changes the target's drain. Blocks as {@link #planDrains} does.
+     * Starts or changes the target's drain. Blocks as {@link #awaitNewPlan} does.
      *
      * @param unsafe is told why moving a primary may lose writes, and which clients the drain cannot move
      * @throws DrainRefusedException if it is not forced and would take out a primary or a service's last healthy
@@ -187,7 +187,7 @@ public final class OperatorCommandExecutor {
                 ? site.get().close(request, impactInput(target), unsafe)
                 : drainManager.add(target, request, impactInput(target));
         missing.ofDrain().ifPresent(unsafe);
-        planDrains();
+        awaitNewPlan();
         return drain;
     }
 
@@ -256,7 +256,7 @@ public final class OperatorCommandExecutor {
             if (ended != null) {
                 openPorts(ended.site());
             }
-            planDrains();
+            awaitNewPlan();
         }
         return was;
     }
@@ -274,31 +274,15 @@ public final class OperatorCommandExecutor {
         return had;
     }
 
-    /**
-     * Has the changed drains planned, and waits for that for at most two seconds. On a large node the next query waits
-     * instead.
-     */
-    private void planDrains() {
-        if (!configuration.services().isLarge()) {
-            awaitNewPlan();
-            return;
-        }
-        latestPlan.expectNext();
-        Thread.startVirtualThread(this::awaitNewPlan);
-    }
-
-    /** Writes the proxies' files that carry the changed drains, unless the node is large. Blocks. */
+    /** Writes the proxies' files that carry the changed drains. Blocks. */
     public void renderDrains() {
-        if (!configuration.services().isLarge() && proxyFiles.carryDrains()) {
+        if (proxyFiles.carryDrains()) {
             render(false);
         }
     }
 
-    /** Waits for a new plan, so that the operator's next query shows the change. */
+    /** Decides, tells the peers and plans, and waits at most two seconds, so that the operator's next query shows the change. */
     public void awaitNewPlan() {
-        // The proxies and the peers get the change at once. Only the operator waits for the routing, which may be busy.
-        planner.replan();
-        follower.onChange();
         routing.decideNow();
         follower.onChange();
         latestPlan.expectNext();

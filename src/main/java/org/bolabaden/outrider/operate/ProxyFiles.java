@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Stream;
 
-/** The files that a feature renders for the proxies. The defaults are those of a sidecar that renders none. */
+/** The files that a feature renders for the proxies. */
 public interface ProxyFiles {
     /**
      * Brings the files up to date with the latest plan, and blocks for at most that time.
@@ -12,20 +12,14 @@ public interface ProxyFiles {
      * @param overwrite true to replace files that a user has edited
      * @return true if a file is held back because of such an edit
      */
-    default boolean render(boolean overwrite, Duration within) {
-        return false;
-    }
+    boolean render(boolean overwrite, Duration within);
 
     /** Asks for the files to be rendered, after a change that no plan shows. Never blocks. */
-    default void renderSoon() {}
+    void renderSoon();
 
     /** Returns true if a proxy learns of drains from one of the files. */
-    default boolean carryDrains() {
-        return false;
-    }
+    boolean carryDrains();
 
     /** Returns the user's own templates, and what they include. */
-    default Stream<Path> templates() {
-        return Stream.empty();
-    }
+    Stream<Path> templates();
 }

@@ -6,16 +6,29 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.support.observe.ObservableValue;
+import org.bolabaden.outrider.support.observe.Topic;
+import org.bolabaden.outrider.support.observe.Trigger;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /** Holds the plan that went to the appliers last, and lets callers wait for one. Safe for use by several threads. */
-public final class LatestPlan {
+public final class LatestPlan implements Trigger {
     private static final Duration MAX_PLANNING = Duration.ofSeconds(2);
 
     private final AtomicLong numbers = new AtomicLong();
     private final AtomicLong expected = new AtomicLong();
     private final ObservableValue<Optional<PlanToApply>> latest =
             new ObservableValue<>(Optional.empty(), (_, _) -> true);
+
+    /** Each plan, before the appliers get it. */
+    public final Topic<PlanToApply> made = new Topic<>();
+
+    /** The number of each plan that HAProxy was read back to have. */
+    public final Topic<Long> applied = new Topic<>();
+
+    @Override
+    public void onChange(Runnable listener) {
+        latest.onChange(listener);
+    }
 
     /** Returns a new sequence number for the next plan. Call it before reading the plan's inputs. */
     public long begin() {

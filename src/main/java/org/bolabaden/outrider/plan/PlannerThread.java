@@ -38,7 +38,7 @@ public final class PlannerThread implements AutoCloseable {
 
     private final AtomicReference<@Nullable ReplanRequest> next = new AtomicReference<>();
     private final PeriodicWorker worker;
-    private final Consumer<ReplanRequest> make;
+    private volatile Consumer<ReplanRequest> make = _ -> {};
     private volatile Optional<Due> due = Optional.empty();
     private Deadline nextByTime = Deadline.now();
     private Deadline burstEnd = Deadline.now();
@@ -58,13 +58,7 @@ public final class PlannerThread implements AutoCloseable {
         }
     }
 
-    /**
-     * Creates the planner's thread, which makes no plan before {@link #start}.
-     *
-     * @param make makes one plan, and hands it on
-     */
-    public PlannerThread(Consumer<ReplanRequest> make, EventSink events) {
-        this.make = make;
+    public PlannerThread(EventSink events) {
         worker = new PeriodicWorker(
                 "planner",
                 MAX_ITERATION,
@@ -75,8 +69,9 @@ public final class PlannerThread implements AutoCloseable {
                 fault -> events.emit(Event.error("planner_fault").reason(fault.toString())));
     }
 
-    /** Starts the thread, which first serves the requests made so far. */
-    public void start() {
+    /** Starts the thread, which gives each request to the maker, first those made so far. */
+    public void start(Consumer<ReplanRequest> maker) {
+        make = maker;
         worker.start();
     }
 

@@ -1,33 +1,25 @@
 package org.bolabaden.outrider.plan;
 
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.support.observe.Trigger;
 
-/** Says which services run on this node: those of the user's files, and those that a feature adds. Thread-safe. */
-@FunctionalInterface
-public interface Routing {
-    Configuration running();
+/** Says which services run on this node: those of the user's files, and those that a feature adds. Its listeners may block. Thread-safe. */
+public interface Routing extends Trigger {
 
     /** Returns the running configuration with all else that the next plan takes of the same decision. */
-    default Planner.Routed forPlan() {
-        return new Planner.Routed(running(), _ -> FleetRoutingPlan.NONE);
-    }
+    Planner.Routed forPlan();
 
     /** Returns the services and the passthrough names, among which a drain finds its targets. */
-    default Registry drainable() {
-        return running().registry();
-    }
+    Registry drainable();
 
     /** Returns the services that were removed on purpose, and that the proxies keep for a while. */
-    default Set<ServiceName> ended() {
-        return Set.of();
-    }
+    Set<ServiceName> ended();
 
     /** Decides at once, on the caller's thread, after the user's files or the drains have changed. */
-    default void decideNow() {}
+    void decideNow();
 
     /** Lets the next decision give HAProxy the ports that programs of this host have left. */
-    default void releasePorts() {}
+    void releasePorts();
 }

@@ -1,8 +1,6 @@
 package org.bolabaden.outrider.sidecar;
 
-import io.quarkus.arc.WithCaching;
 import jakarta.enterprise.inject.Produces;
-import jakarta.inject.Provider;
 import jakarta.inject.Singleton;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -14,14 +12,12 @@ import org.bolabaden.outrider.config.registry.load.RegistryWatcher;
 import org.bolabaden.outrider.config.registry.running.RegistryHistory;
 import org.bolabaden.outrider.config.registry.running.RegistryReloader;
 import org.bolabaden.outrider.config.registry.running.RegistrySource;
-import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.health.drain.ClockJumpTracker;
 import org.bolabaden.outrider.health.drain.DrainManager;
 import org.bolabaden.outrider.health.drain.PeerDrainSupplier;
 import org.bolabaden.outrider.operate.OperatorCommandExecutor;
 import org.bolabaden.outrider.operate.ProxyFiles;
-import org.bolabaden.outrider.plan.Routing;
 
 /** Makes the stages that hold the configuration: the user's files, the backends of a followed HAProxy, and the drains. */
 final class ConfigurationWiring {
@@ -45,12 +41,6 @@ final class ConfigurationWiring {
     @Singleton
     static HaproxyBackendDiscovery followedBackends(RegistryReloader registry) {
         return new HaproxyBackendDiscovery(registry::running);
-    }
-
-    @Produces
-    @Singleton
-    static RunningConfiguration running(@WithCaching Provider<Routing> routing) {
-        return () -> routing.get().running();
     }
 
     @Produces
@@ -80,13 +70,19 @@ final class ConfigurationWiring {
             RegistryReloader registry,
             RegistrySource source,
             ProxyFiles outputs,
-            Provider<StageLifecycle> lifecycle) {
+            StageLifecycle lifecycle) {
         return new RegistryWatcher(
                 () -> Stream.concat(registry.watched().stream(), outputs.templates())
                         .collect(Collectors.toSet()),
                 launch.signals::takeHangup,
                 registry::isRejected,
-                () -> lifecycle.get().onFilesChanged(),
+                () -> {
+                    source.reconsider();
+                    // A template may have changed. A new configuration has the files rendered by its plan.
+                    if (!lifecycle.reload(false)) {
+                        outputs.renderSoon();
+                    }
+                },
                 source::settleTime,
                 context.events());
     }

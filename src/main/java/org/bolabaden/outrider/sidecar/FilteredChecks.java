@@ -3,7 +3,7 @@ package org.bolabaden.outrider.sidecar;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Stage;
@@ -19,26 +19,27 @@ import org.bolabaden.outrider.health.verdicts.ReducedCheckFrequencyPolicy;
  * Takes the results of the probe engine, and counts them. It hands them to the features' filters while one is configured,
  * and else straight to the core.
  */
-final class FilteredChecks implements ProbeListener, ReducedCheckFrequencyPolicy, Stage {
-    private final Supplier<Features> features;
+public final class FilteredChecks implements ProbeListener, ReducedCheckFrequencyPolicy, Stage {
     private final ProbeMetrics metrics;
     private final ProbeListener core;
+    private final List<CheckFilter> offered = new CopyOnWriteArrayList<>();
     private volatile List<CheckFilter> filters = List.of();
     private volatile ProbeListener first;
 
-    FilteredChecks(Supplier<Features> features, ProbeMetrics metrics, ProbeListener core) {
-        this.features = features;
+    FilteredChecks(ProbeMetrics metrics, ProbeListener core) {
         this.metrics = metrics;
         this.core = core;
         this.first = core;
     }
 
+    public void add(CheckFilter filter) {
+        offered.add(filter);
+    }
+
     /** The probe engine must get each configuration after this stage, so that no result passes a filter by. */
     @Override
     public void configure(Configuration running) {
-        filters = features.get().all().stream()
-                .flatMap(feature -> feature.checkFilter(running).stream())
-                .toList();
+        filters = offered.stream().filter(filter -> filter.isNeeded(running)).toList();
         ProbeListener chain = core;
         for (CheckFilter filter : filters.reversed()) {
             chain = filter.before(chain);

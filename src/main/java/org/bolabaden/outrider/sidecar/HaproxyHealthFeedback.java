@@ -1,7 +1,5 @@
 package org.bolabaden.outrider.sidecar;
 
-import io.quarkus.arc.WithCaching;
-import jakarta.inject.Provider;
 import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -10,8 +8,6 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.haproxy.HaproxyMetrics;
-import org.bolabaden.outrider.apply.haproxy.HaproxySyncStage;
-import org.bolabaden.outrider.apply.haproxy.LocalHaproxy;
 import org.bolabaden.outrider.apply.haproxy.desired.ServersUpAtStartup;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
@@ -22,11 +18,10 @@ import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.health.outliers.OutlierDetectionStage;
 import org.bolabaden.outrider.health.sentinel.PrimaryTrackingStage;
-import org.bolabaden.outrider.operate.ProxyFiles;
 import org.bolabaden.outrider.plan.LatestPlan;
 import org.bolabaden.outrider.plan.PlannerThread;
+import org.bolabaden.outrider.support.observe.Signal;
 import org.jboss.logging.Logger;
 
 /**
@@ -44,11 +39,10 @@ final class HaproxyHealthFeedback implements Stage, TrafficCountersListener {
     private final PrimaryTrackingStage primaryTracker;
     private final PlannerThread planner;
     private final LatestPlan latestPlan;
-    private final Provider<LocalHaproxy> haproxy;
-    private final Provider<OutlierDetectionStage> outliers;
-    private final Provider<ProxyFiles> outputs;
     private final HealthCheckStages checkStages;
     private final HaproxyMetrics metrics;
+    final Signal firstContact = new Signal();
+    final Signal counted = new Signal();
     private boolean stateRead;
 
     HaproxyHealthFeedback(
@@ -56,18 +50,12 @@ final class HaproxyHealthFeedback implements Stage, TrafficCountersListener {
             PrimaryTrackingStage primaryTracker,
             PlannerThread planner,
             LatestPlan latestPlan,
-            @WithCaching Provider<LocalHaproxy> haproxy,
-            @WithCaching Provider<OutlierDetectionStage> outliers,
-            Provider<ProxyFiles> outputs,
             HealthCheckStages checkStages,
             HaproxyMetrics metrics) {
         this.configuration = configuration;
         this.primaryTracker = primaryTracker;
         this.planner = planner;
         this.latestPlan = latestPlan;
-        this.haproxy = haproxy;
-        this.outliers = outliers;
-        this.outputs = outputs;
         this.checkStages = checkStages;
         this.metrics = metrics;
     }
@@ -110,8 +98,7 @@ final class HaproxyHealthFeedback implements Stage, TrafficCountersListener {
      * @return the number of the last plan that is outdated by this; 0 if none is
      */
     long onFirstSeen(ActualState actual) {
-        // Check the outputs again: HAProxy may have started with one that was just being replaced.
-        outputs.get().renderSoon();
+        firstContact.fire();
         if (!adopt(actual)) {
             return 0;
         }
@@ -148,11 +135,6 @@ final class HaproxyHealthFeedback implements Stage, TrafficCountersListener {
 
     @Override
     public void counted() {
-        outliers.get().onHaproxyRead();
-        checkStages.markDowns.refusingLoad(outliers.get().refusingLoad());
-        haproxy.get()
-                .stage()
-                .flatMap(HaproxySyncStage::responses)
-                .ifPresent(counts -> checkStages.markDowns.counted(counts).forEach(checkStages.engine::probeSoon));
+        counted.fire();
     }
 }

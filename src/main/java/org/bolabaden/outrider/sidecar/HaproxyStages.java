@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.sidecar;
 
-import jakarta.inject.Provider;
 import jakarta.inject.Singleton;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.haproxy.HaproxySyncStage;
@@ -19,7 +18,7 @@ record HaproxyStages(
         HaproxyBackendDiscovery source,
         HealthCheckStages checks,
         PlannerThread planner,
-        Provider<StageLifecycle> lifecycle) {
+        StageLifecycle lifecycle) {
     Optional<HaproxySyncStage> applier() {
         return haproxy.stage();
     }
@@ -30,9 +29,7 @@ record HaproxyStages(
      */
     Optional<Stage> following() {
         HaproxyDiscoveryStage.Listeners listeners = new HaproxyDiscoveryStage.Listeners(
-                actual -> lifecycle.get().followHaproxy(() -> feedback.adopt(actual)),
-                checks::reported,
-                planner::replan);
+                actual -> lifecycle.followHaproxy(() -> feedback.adopt(actual)), checks::reported, planner::replan);
         return applier()
                 .filter(_ -> context.settings().templates().stream()
                         .noneMatch(one -> one.kind().startsWith("builtin:haproxy")))

@@ -1,8 +1,7 @@
 package org.bolabaden.outrider.sidecar;
 
-import io.quarkus.arc.WithCaching;
 import jakarta.enterprise.inject.Produces;
-import jakarta.inject.Provider;
+import jakarta.enterprise.inject.Typed;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,10 +33,11 @@ import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.BackendVerdictChange;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.HealthTracker.Settings;
+import org.bolabaden.outrider.health.verdicts.JudgedCheck;
 import org.bolabaden.outrider.health.verdicts.ReachabilityProber;
-import org.bolabaden.outrider.plan.HealthEventReporter;
 import org.bolabaden.outrider.plan.PlannerThread;
 import org.bolabaden.outrider.report.traffic.HealthCheckCounter;
+import org.bolabaden.outrider.support.observe.Topic;
 
 /** Makes the stages that check backends and judge their health, and joins them from the probe engine to the verdict. */
 @Singleton
@@ -61,7 +61,12 @@ final class HealthCheckStages {
     final OutboundAddressPolicy addresses;
     final FollowedCheckFilter followed;
     final EarlyMarkDownPolicies markDowns;
-    private final FilteredChecks filtered;
+
+    @Produces
+    @Singleton
+    @Typed(FilteredChecks.class)
+    final FilteredChecks filtered;
+
     private final ReachabilityProber reachability;
     private final RedisPrimaryReplicaMixDetector replicas;
     private final StandbyFailureFilter standbys;
@@ -96,8 +101,7 @@ final class HealthCheckStages {
             RegistryReloader registry,
             ProbeRequestCountExchange exchange,
             PlannerThread planner,
-            @WithCaching Provider<HealthEventReporter> healthEvents,
-            @WithCaching Provider<Features> features) {
+            Topic<JudgedCheck> verdicts) {
         NodeSettings settings = context.settings();
         reachability = new ReachabilityProber(context.events(), configuration::get, this::health, this::engine);
         counter = new HealthCheckCounter(configuration::services, exchange);
@@ -105,7 +109,7 @@ final class HealthCheckStages {
                 Settings.of(settings.healthChecks()),
                 context.clock(),
                 () -> ThreadLocalRandom.current().nextDouble(),
-                change -> onVerdict(change, features.get(), healthEvents.get(), planner),
+                change -> onVerdict(change, verdicts, planner),
                 reachability,
                 this::pace,
                 new OnDemandCheckRunner(this::engine, counter));
@@ -118,7 +122,7 @@ final class HealthCheckStages {
                 port -> engine().probeWithTimeout(port, port.check().schedule().timeout()),
                 new Results(markDowns, recent, counter, replicas));
         followed = new FollowedCheckFilter(standbys, context.clock());
-        filtered = new FilteredChecks(features::get, new ProbeMetrics(context.meters(), counter::sent), followed);
+        filtered = new FilteredChecks(new ProbeMetrics(context.meters(), counter::sent), followed);
         engine = ProbeEngine.start(
                 ProbeDefaults.settings(
                         settings.node(),
@@ -141,11 +145,9 @@ final class HealthCheckStages {
         return filtered.pace(backend, settled);
     }
 
-    private void onVerdict(
-            BackendVerdictChange change, Features features, HealthEventReporter healthEvents, PlannerThread planner) {
-        healthEvents.changed(change);
-        Optional<ProbeResult> last = health.of(change.backend().id()).flatMap(BackendHealth::last);
-        features.tell(listener -> listener.onVerdict(change, last));
+    private void onVerdict(BackendVerdictChange change, Topic<JudgedCheck> verdicts, PlannerThread planner) {
+        verdicts.publish(
+                new JudgedCheck(change, health.of(change.backend().id()).flatMap(BackendHealth::last)));
         planner.replan();
     }
 

@@ -10,7 +10,6 @@ import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.support.events.EventLog;
 import org.bolabaden.outrider.support.observe.TimerCoalescer;
-import org.bolabaden.outrider.support.process.ResidentMemoryTrimmer;
 
 /** A periodic background task, which may wait for a disk. It has a thread only while it runs. */
 final class PeriodicTask implements Stage {
@@ -43,15 +42,6 @@ final class PeriodicTask implements Stage {
                 Duration.ofSeconds(2),
                 () -> !retries.get().isEmpty(),
                 () -> retries.get().forEach(Runnable::run));
-    }
-
-    /**
-     * Returns the task that releases {@link ResidentMemoryTrimmer} after the start, and then regularly the pages that
-     * a request or a reload has brought in.
-     */
-    static PeriodicTask releasePages(Vertx vertx) {
-        return new PeriodicTask(
-                vertx, Duration.ofSeconds(5), Duration.ofMinutes(1), () -> true, ResidentMemoryTrimmer::release);
     }
 
     /** Returns the task that shrinks the young generation after a change. It starts no thread unless that is due. */

@@ -42,7 +42,6 @@ final class PlanLoop {
     private final LocalHaproxy localHaproxy;
     private final ProxyFiles proxyFiles;
     private final Planner decider;
-    private final Features features;
     // The files can lag behind the plans, so this stays true once any plan has lowered a weight.
     private volatile boolean hasLowered;
 
@@ -57,15 +56,17 @@ final class PlanLoop {
             LocalHaproxy localHaproxy,
             ProxyFiles proxyFiles,
             HealthEventReporter healthEvents,
-            HealthCheckStages checks,
-            Features features) {
+            HealthCheckStages checks) {
         this.plans = plans;
         this.planner = planner;
         this.latestPlan = latestPlan;
         this.localHaproxy = localHaproxy;
         this.proxyFiles = proxyFiles;
         this.healthEvents = healthEvents;
-        this.features = features;
+        latestPlan.applied.onChange(() -> localHaproxy
+                .stage()
+                .flatMap(HaproxySyncStage::lastPlan)
+                .ifPresent(applied -> healthEvents.weighed(applied, localHaproxy::proxies)));
         this.decider = new Planner(
                 new Planner.Sources(
                         latestPlan::begin,
@@ -93,7 +94,7 @@ final class PlanLoop {
             // A plan that only the passing of time caused, and that changes nothing, is not sent to the appliers.
             return;
         }
-        features.tell(listener -> listener.onPlan(update));
+        latestPlan.made.publish(update);
         healthEvents.planned(update.plan());
         if (localHaproxy.actual().isEmpty()) {
             // A HAProxy that answers has its weights reported when it has taken them.

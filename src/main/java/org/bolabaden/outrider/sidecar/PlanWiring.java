@@ -1,8 +1,6 @@
 package org.bolabaden.outrider.sidecar;
 
-import io.quarkus.arc.WithCaching;
 import jakarta.enterprise.inject.Produces;
-import jakarta.inject.Provider;
 import jakarta.inject.Singleton;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.haproxy.HaproxyMetrics;
@@ -15,11 +13,13 @@ import org.bolabaden.outrider.health.outliers.OutlierDetectionStage;
 import org.bolabaden.outrider.health.sentinel.PrimaryTrackingStage;
 import org.bolabaden.outrider.health.sentinel.sessions.SentinelConnector;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
+import org.bolabaden.outrider.health.verdicts.JudgedCheck;
 import org.bolabaden.outrider.health.weights.PoolBalancingConfig;
 import org.bolabaden.outrider.plan.HealthEventReporter;
 import org.bolabaden.outrider.plan.LatestPlan;
 import org.bolabaden.outrider.plan.PlannerThread;
 import org.bolabaden.outrider.plan.Routing;
+import org.bolabaden.outrider.support.observe.Topic;
 import org.eclipse.microprofile.reactive.messaging.spi.Connector;
 
 /** Makes the stages between the verdicts and HAProxy: the primaries, the weights, the planner and the runtime socket. */
@@ -34,8 +34,14 @@ final class PlanWiring {
 
     @Produces
     @Singleton
-    static PlannerThread planner(StageContext context, @WithCaching Provider<PlanLoop> loop) {
-        return new PlannerThread(request -> loop.get().plan(request), context.events());
+    static PlannerThread planner(StageContext context) {
+        return new PlannerThread(context.events());
+    }
+
+    @Produces
+    @Singleton
+    static Topic<JudgedCheck> verdicts() {
+        return new Topic<>();
     }
 
     @Produces
@@ -45,9 +51,12 @@ final class PlanWiring {
             RunningConfiguration configuration,
             Routing routing,
             DrainManager drains,
-            HealthTracker health) {
-        return new HealthEventReporter(
+            HealthTracker health,
+            Topic<JudgedCheck> verdicts) {
+        HealthEventReporter reporter = new HealthEventReporter(
                 context.events(), configuration::services, drains::inForce, routing::ended, health, context.clock());
+        verdicts.subscribe(judged -> reporter.changed(judged.change()));
+        return reporter;
     }
 
     @Produces
@@ -74,8 +83,9 @@ final class PlanWiring {
             LatestPlan plans,
             PlannerThread planner,
             LocalHaproxy haproxy,
-            EdgeResponses edge) {
-        return new OutlierDetectionStage(
+            EdgeResponses edge,
+            HaproxyHealthFeedback feedback) {
+        OutlierDetectionStage outliers = new OutlierDetectionStage(
                 new OutlierDetectionStage.Inputs(
                         plans::plan,
                         checks.health,
@@ -93,22 +103,21 @@ final class PlanWiring {
                 context.stateDirectory(),
                 planner::replan,
                 context.events());
+        outliers.reads(plans, haproxy, edge, checks.health.busyChanges());
+        feedback.counted.onChange(() -> {
+            outliers.onHaproxyRead();
+            checks.markDowns.refusingLoad(outliers.refusingLoad());
+            haproxy.stage()
+                    .flatMap(HaproxySyncStage::responses)
+                    .ifPresent(counts -> checks.markDowns.counted(counts).forEach(checks.engine::probeSoon));
+        });
+        return outliers;
     }
 
     @Produces
     @Singleton
-    static HaproxyMetrics haproxyMetrics(
-            StageContext context,
-            HealthEventReporter healthEvents,
-            @WithCaching Provider<LocalHaproxy> haproxy,
-            @WithCaching Provider<Features> features) {
-        return new HaproxyMetrics(context.meters(), plan -> {
-            features.get().tell(listener -> listener.onApplied(plan));
-            haproxy.get()
-                    .stage()
-                    .flatMap(HaproxySyncStage::lastPlan)
-                    .ifPresent(applied -> healthEvents.weighed(applied, haproxy.get()::proxies));
-        });
+    static HaproxyMetrics haproxyMetrics(StageContext context, LatestPlan plans) {
+        return new HaproxyMetrics(context.meters(), plans.applied::publish);
     }
 
     @Produces
@@ -123,6 +132,6 @@ final class PlanWiring {
                 context.events(),
                 new HaproxySyncStage.Listeners(metrics, primaries::noted, feedback::onFirstSeen, feedback));
         stage.ifPresent(_ -> metrics.registerUp(context.meters()));
-        return new LocalHaproxy(stage);
+        return new LocalHaproxy(stage, feedback.firstContact);
     }
 }

@@ -1,9 +1,7 @@
 package org.bolabaden.outrider.sidecar;
 
 import io.quarkus.arc.All;
-import io.quarkus.arc.WithCaching;
 import jakarta.enterprise.inject.Produces;
-import jakarta.inject.Provider;
 import jakarta.inject.Singleton;
 import java.util.List;
 import org.bolabaden.outrider.apply.haproxy.HaproxySyncStage;
@@ -11,7 +9,8 @@ import org.bolabaden.outrider.apply.haproxy.LocalHaproxy;
 import org.bolabaden.outrider.apply.haproxy.traffic.DryRunObserver;
 import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
 import org.bolabaden.outrider.health.outliers.OutlierDetectionStage;
-import org.bolabaden.outrider.report.history.HistoryRecordingStage;
+import org.bolabaden.outrider.report.history.History;
+import org.bolabaden.outrider.report.history.HistorySampler;
 import org.bolabaden.outrider.report.overview.LatestOverview;
 import org.bolabaden.outrider.report.overview.OverviewAmendment;
 import org.bolabaden.outrider.report.stages.NodeStateCollector;
@@ -42,13 +41,13 @@ final class ReportWiring {
     static OverviewStage overview(
             StageContext context,
             LatestOverview published,
-            HistoryRecordingStage history,
+            History history,
             @All List<OverviewAmendment> amendments,
-            @WithCaching Provider<NodeStateCollector> collector,
-            @WithCaching Provider<Features> features,
-            @WithCaching Provider<StageLifecycle> lifecycle) {
+            NodeStateCollector collector,
+            Features features,
+            StageLifecycle lifecycle) {
         return new OverviewStage(
-                () -> collector.get().read(features.get().all(), lifecycle.get()::causes),
+                () -> collector.read(features.all(), lifecycle::causes),
                 amendments,
                 history::dated,
                 published,
@@ -57,18 +56,27 @@ final class ReportWiring {
 
     @Produces
     @Singleton
-    static HistoryRecordingStage history(
-            StageContext context,
-            LocalHaproxy haproxy,
-            OutlierDetectionStage outliers,
-            RequestCounter requests,
-            @WithCaching Provider<OverviewStage> overview) {
-        return new HistoryRecordingStage(
+    static History history(StageContext context, LocalHaproxy haproxy) {
+        return new History(
                 context.stateDirectory(),
                 context.settings().node().value(),
-                () -> overview.get().judge().sample(outliers::responseMicros, outliers::responseTotal),
-                requests::traffic,
                 haproxy.stage().map(HaproxySyncStage::observer).orElseGet(DryRunObserver::new),
+                context.events(),
+                context.clock());
+    }
+
+    @Produces
+    @Singleton
+    static HistorySampler sampler(
+            StageContext context,
+            History history,
+            OverviewStage overview,
+            OutlierDetectionStage outliers,
+            RequestCounter requests) {
+        return new HistorySampler(
+                history,
+                () -> overview.judge().sample(outliers::responseMicros, outliers::responseTotal),
+                requests::traffic,
                 context.events(),
                 context.clock());
     }

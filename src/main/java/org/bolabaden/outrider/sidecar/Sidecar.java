@@ -26,6 +26,7 @@ import org.bolabaden.outrider.support.systemd.SdNotifySender;
 @ApplicationScoped
 class Sidecar {
     private final StageLifecycle lifecycle;
+    private final StageLifecycle.Order order;
     private final PlanLoop planLoop;
     private final SystemdNotifier notifier;
     private final RunningConfiguration configuration;
@@ -44,6 +45,7 @@ class Sidecar {
 
     Sidecar(
             StageLifecycle lifecycle,
+            StageLifecycle.Order order,
             PlanLoop planLoop,
             StageMetrics metrics,
             SystemdNotifier notifier,
@@ -58,6 +60,7 @@ class Sidecar {
             MeterRegistry meters,
             ApiHttpServer apiServer) {
         this.lifecycle = lifecycle;
+        this.order = order;
         this.planLoop = planLoop;
         this.notifier = notifier;
         this.configuration = configuration;
@@ -74,7 +77,8 @@ class Sidecar {
     }
 
     void start(@Observes StartupEvent event) throws IOException {
-        lifecycle.start();
+        planner.start(planLoop::plan);
+        lifecycle.start(order);
         try {
             apiServer.open();
         } catch (IOException | RuntimeException refused) {

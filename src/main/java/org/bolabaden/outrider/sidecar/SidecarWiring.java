@@ -2,11 +2,9 @@ package org.bolabaden.outrider.sidecar;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.arc.All;
-import io.quarkus.arc.WithCaching;
 import io.smallrye.common.annotation.Identifier;
 import io.vertx.core.Vertx;
 import jakarta.enterprise.inject.Produces;
-import jakarta.inject.Provider;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.Instant;
@@ -21,7 +19,8 @@ import org.bolabaden.outrider.health.outliers.OutlierDetectionStage;
 import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
 import org.bolabaden.outrider.health.sentinel.PrimaryTrackingStage;
 import org.bolabaden.outrider.plan.HealthEventReporter;
-import org.bolabaden.outrider.report.history.HistoryRecordingStage;
+import org.bolabaden.outrider.report.history.History;
+import org.bolabaden.outrider.report.history.HistorySampler;
 import org.bolabaden.outrider.report.stages.OverviewStage;
 import org.bolabaden.outrider.report.statuspage.PublicStatusServer;
 import org.bolabaden.outrider.support.events.EventJson;
@@ -34,8 +33,7 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 
 /**
  * Makes what all stages need, and puts the core's stages and the features' in order for {@link StageLifecycle}. It decides
- * nothing. Quarkus makes each stage once, after those that it has injected. A stage that calls a later one gets a
- * {@link Provider} of it, which it must not ask before the start.
+ * nothing. Quarkus makes each stage once, after those that it has injected. None is given a later one.
  */
 final class SidecarWiring {
     private SidecarWiring() {}
@@ -85,9 +83,8 @@ final class SidecarWiring {
 
     @Produces
     @Singleton
-    static ThreadHealth threads(ProbeEngine engine, @WithCaching Provider<StageLifecycle> lifecycle) {
-        return new ThreadHealth(
-                () -> lifecycle.get().heartbeats(), () -> engine.statistics().isChecking());
+    static ThreadHealth threads(ProbeEngine engine, StageLifecycle lifecycle) {
+        return new ThreadHealth(lifecycle::heartbeats, () -> engine.statistics().isChecking());
     }
 
     /** Returns the stages in the order in which they start. They stop in reverse, so each comes after those that it needs until it stops. */
@@ -102,7 +99,8 @@ final class SidecarWiring {
             PrimaryTrackingStage primaries,
             OutlierDetectionStage outliers,
             RegistryWatcher watcher,
-            HistoryRecordingStage history,
+            History history,
+            HistorySampler sampler,
             OverviewStage overview) {
         Vertx vertx = context.vertx();
         HeapTrimmer heap = HeapTrimmer.ofThisProcess();
@@ -120,7 +118,7 @@ final class SidecarWiring {
         features.stages(false).forEach(all::add);
         all.add(PeriodicTask.retry(vertx, context.events()));
         all.add(new SecretFileWarnings(context.stateDirectory(), context.events()));
-        all.addAll(List.of(watcher, history, overview, PeriodicTask.releasePages(vertx)));
+        all.addAll(List.of(watcher, sampler, overview));
         all.add(new PublicStatusServer(context.httpVertx(), history, context.events()));
         return new StageLifecycle.Order(all);
     }

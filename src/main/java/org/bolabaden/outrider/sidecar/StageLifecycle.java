@@ -17,7 +17,6 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.running.RegistryReloader;
 import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
-import org.bolabaden.outrider.operate.ProxyFiles;
 import org.bolabaden.outrider.plan.PlannerThread;
 import org.bolabaden.outrider.plan.Routing;
 import org.bolabaden.outrider.support.events.Cause;
@@ -25,6 +24,7 @@ import org.bolabaden.outrider.support.events.DiagnosticsProvider;
 import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.events.EventLog;
 import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
+import org.bolabaden.outrider.support.observe.Topic;
 
 /** Starts and stops the stages in order, and gives them each new configuration. Thread-safe. */
 @Singleton
@@ -37,9 +37,11 @@ public final class StageLifecycle {
     private final RegistryReloader reloader;
     private final Routing routing;
     private final PlannerThread planner;
-    private final ProxyFiles proxyFiles;
-    private final Features features;
-    private final List<Stage> all;
+    private volatile List<Stage> all = List.of();
+
+    /** Each configuration that comes of a change of the user's files, once all stages have it. */
+    public final Topic<Configuration> reloaded = new Topic<>();
+
     // The stages that no configuration has needed yet, guarded by this object's lock.
     private final Set<Stage> unstarted = Collections.newSetFromMap(new IdentityHashMap<>());
     private volatile boolean stopping;
@@ -48,29 +50,26 @@ public final class StageLifecycle {
     private Optional<Configuration> followed = Optional.empty();
 
     StageLifecycle(
-            Order order,
-            Features features,
             RunningConfiguration configuration,
             EventLog eventLog,
             RegistryReloader reloader,
             Routing routing,
-            PlannerThread planner,
-            ProxyFiles proxyFiles) {
-        this.all = List.copyOf(order.stages);
-        this.features = features;
+            PlannerThread planner) {
+
         this.configuration = configuration;
         this.eventLog = eventLog;
         this.reloader = reloader;
         this.routing = routing;
         this.planner = planner;
-        this.proxyFiles = proxyFiles;
-        unstarted.addAll(all);
+        routing.onChange(this::follow);
     }
 
     /** Starts the stages, and has the first plan made. */
-    synchronized void start() {
+    synchronized void start(Order order) {
+        all = order.stages();
+        unstarted.addAll(all);
         eventLog.witness(_ -> all.forEach(Stage::endRest));
-        planner.start();
+
         Configuration running = configuration.get();
         followed = Optional.of(running);
         all.forEach(stage -> configure(stage, running));
@@ -100,7 +99,7 @@ public final class StageLifecycle {
         if (changed) {
             routing.decideNow();
             follow();
-            features.tell(listener -> listener.onReloaded(configuration.get()));
+            reloaded.publish(configuration.get());
         }
         return changed;
     }
@@ -128,10 +127,9 @@ public final class StageLifecycle {
     /**
      * Gives the stages the running configuration if it has changed, and has a plan made of the last routing decision.
      */
-    public synchronized void follow() {
+    private synchronized void follow() {
         configure();
         planner.replan();
-        features.tell(CoreListener::onRouted);
     }
 
     private void configure() {
@@ -140,7 +138,6 @@ public final class StageLifecycle {
             followed = Optional.of(running);
             all.forEach(stage -> configure(stage, running));
             all.forEach(Stage::endRest);
-            features.tell(CoreListener::onConfigured);
         }
     }
 
@@ -149,15 +146,6 @@ public final class StageLifecycle {
             stage.start();
         }
         stage.configure(running);
-    }
-
-    /** Reacts to a change of a file that the configuration or a template has. */
-    void onFilesChanged() {
-        features.tell(CoreListener::onFilesChanged);
-        if (!reload(false)) {
-            // A template may have changed. A new configuration needs no hint, since its plan has the files rendered.
-            proxyFiles.renderSoon();
-        }
     }
 
     /** Returns the causes of the stages' faults, each once, and those of each {@link DiagnosticsProvider}. */

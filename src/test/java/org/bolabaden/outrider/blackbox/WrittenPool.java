@@ -71,7 +71,7 @@ final class WrittenPool implements AutoCloseable {
     }
 
     void stopHaproxy() {
-        haproxy.close();
+        haproxy.kill();
     }
 
     String first() {

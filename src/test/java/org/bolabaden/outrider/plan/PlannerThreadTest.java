@@ -29,10 +29,10 @@ class PlannerThreadTest {
             begun.countDown();
             awaitQuietly(go);
         };
-        thread = new PlannerThread(maker, events::add);
+        thread = new PlannerThread(events::add);
         ReplanRequest first = new ReplanRequest(0, false);
         thread.replan(first);
-        thread.start();
+        thread.start(maker);
         begun.await();
 
         for (int i = 1; i <= 1_000; i++) {
@@ -52,8 +52,8 @@ class PlannerThreadTest {
             }
             planned.add(cause);
         };
-        thread = new PlannerThread(maker, events::add);
-        thread.start();
+        thread = new PlannerThread(events::add);
+        thread.start(maker);
         thread.replan(new ReplanRequest(0, false));
         await().until(() -> !events.isEmpty());
         thread.replan(new ReplanRequest(1, false));
@@ -69,8 +69,8 @@ class PlannerThreadTest {
     @Test
     void aPlanIsMadeWhenTheTimeHasComeThatWasNamedLast() {
         List<Instant> made = new CopyOnWriteArrayList<>();
-        thread = new PlannerThread(cause -> made.add(Instant.now()), events::add);
-        thread.start();
+        thread = new PlannerThread(events::add);
+        thread.start(cause -> made.add(Instant.now()));
         thread.replanAt(Optional.of(Instant.now().plusSeconds(3_600)));
         thread.replanAt(Optional.empty());
         Instant wanted = Instant.now().plusMillis(50);
@@ -84,13 +84,11 @@ class PlannerThreadTest {
     @Test
     void howeverOftenTimeCallsForAPlanOneASecondIsMade() {
         List<Long> made = new CopyOnWriteArrayList<>();
-        thread = new PlannerThread(
-                cause -> {
-                    made.add(System.nanoTime());
-                    thread.replanAt(Optional.of(Instant.now()));
-                },
-                events::add);
-        thread.start();
+        thread = new PlannerThread(events::add);
+        thread.start(cause -> {
+            made.add(System.nanoTime());
+            thread.replanAt(Optional.of(Instant.now()));
+        });
         thread.replan(new ReplanRequest(0, false));
 
         await().until(() -> made.size() >= 4);

@@ -23,6 +23,7 @@ import org.bolabaden.outrider.support.events.EventSink;
 import org.bolabaden.outrider.support.events.Fault;
 import org.bolabaden.outrider.support.events.Faults;
 import org.bolabaden.outrider.support.files.FileErrorMessages;
+import org.bolabaden.outrider.support.observe.Signal;
 import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
 
 /**
@@ -32,7 +33,10 @@ import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
 public final class CertificateSyncStage implements Stage, FleetCertificateRepository {
     private final CertificateSyncWorker.Context context;
     private final Runnable reportListener;
-    private final Runnable orderer;
+
+    /** Fires when {@link #held} or {@link #peers} has changed. */
+    public final Signal changes = new Signal();
+
     private volatile Optional<Running> running = Optional.empty();
     private volatile Optional<Registry> registry = Optional.empty();
     private volatile String orders = NodeCertificateInventory.NO_ORDERS;
@@ -45,18 +49,15 @@ public final class CertificateSyncStage implements Stage, FleetCertificateReposi
      *
      * @param haproxyWorker the process id of HAProxy's worker; empty while it does not answer
      * @param reportListener is run when {@link #report} has changed
-     * @param orderer is run when {@link #held} or {@link #peers} has changed, and must not block
      */
     public CertificateSyncStage(
             PeerCertificateSource peers,
             ProxyFileWriter files,
             Supplier<Optional<Long>> haproxyWorker,
             Runnable reportListener,
-            Runnable orderer,
             EventSink events,
             InstantSource clock) {
         this.reportListener = reportListener;
-        this.orderer = orderer;
         this.context = new CertificateSyncWorker.Context(
                 peers,
                 files,
@@ -132,12 +133,12 @@ public final class CertificateSyncStage implements Stage, FleetCertificateReposi
     /** Called when a peer's report or reachability has changed. It never blocks. */
     public void peersChanged() {
         running.ifPresent(current -> current.worker().wake());
-        orderer.run();
+        changes.fire();
     }
 
     private void changed() {
         reportListener.run();
-        orderer.run();
+        changes.fire();
     }
 
     @Override

@@ -291,4 +291,9 @@ public final class HaproxySyncStage implements Stage, DiagnosticsProvider {
                 .flatMap(stage -> stage.workers().stream())
                 .toList();
     }
+
+    void onChange(Runnable listener) {
+        reconcileLoop.reading().activity().onChange(listener);
+        passiveChecks.changes().onChange(listener);
+    }
 }

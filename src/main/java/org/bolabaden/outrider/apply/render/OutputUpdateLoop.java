@@ -33,6 +33,7 @@ import org.bolabaden.outrider.support.events.Faults;
 import org.bolabaden.outrider.support.observe.ObservableValue;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
+import org.bolabaden.outrider.support.observe.Trigger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -334,5 +335,9 @@ public final class OutputUpdateLoop implements Stage, DiagnosticsProvider {
                         routerPlanner.closed().stream().map(closed -> closed.note()))
                 .flatMap(causes -> causes)
                 .toList();
+    }
+
+    public Trigger changes() {
+        return statuses;
     }
 }

@@ -45,6 +45,7 @@ import org.bolabaden.outrider.support.events.EventSink;
 import org.bolabaden.outrider.support.events.Fault;
 import org.bolabaden.outrider.support.events.Faults;
 import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
+import org.bolabaden.outrider.support.observe.Signal;
 import org.bolabaden.outrider.support.time.Deadline;
 import org.jspecify.annotations.Nullable;
 
@@ -65,7 +66,9 @@ public final class LiveRouterPlanner implements RouterPlanner {
 
     private final Supplier<Configuration> configuration;
     private final Supplier<SitesProtectedByPeers> peers;
-    private final Runnable changed;
+
+    /** Fires on the poller's thread when Traefik's routers or middlewares have changed. */
+    public final Signal changes = new Signal();
 
     private final ApiHealth health;
     private final boolean savesState;
@@ -104,13 +107,11 @@ public final class LiveRouterPlanner implements RouterPlanner {
             Supplier<Configuration> configuration,
             Supplier<SitesProtectedByPeers> peers,
             ApiHealth health,
-            Runnable changed,
             EventSink events,
             boolean savesState) {
         this.configuration = configuration;
         this.peers = peers;
         this.health = health;
-        this.changed = changed;
         this.faults = new Faults(events);
         this.savesState = savesState;
         this.disk = new FailureReportingStateWriter(
@@ -126,15 +127,13 @@ public final class LiveRouterPlanner implements RouterPlanner {
      * Creates the sidecar's planner, which waits for a poller to call {@link #take}.
      *
      * @param peers supplies the sites that each peer protects
-     * @param changed is run on the poller's thread when Traefik's routers or middlewares have changed
      */
     public static LiveRouterPlanner following(
             ApiHealth health,
             Supplier<Configuration> configuration,
             Supplier<SitesProtectedByPeers> peers,
-            Runnable changed,
             EventSink events) {
-        return new LiveRouterPlanner(configuration, peers, health, changed, events, true);
+        return new LiveRouterPlanner(configuration, peers, health, events, true);
     }
 
     /**
@@ -148,7 +147,7 @@ public final class LiveRouterPlanner implements RouterPlanner {
         SitesProtectedByPeers peers = new SitesProtectedByPeers(PeerReportsFile.in(settings.stateDir())
                 .protectedSites(PeerList.of(settings, registry).keySet()));
         LiveRouterPlanner routerPlanner =
-                new LiveRouterPlanner(() -> configured, () -> peers, health, () -> {}, event -> {}, false);
+                new LiveRouterPlanner(() -> configured, () -> peers, health, event -> {}, false);
         routerPlanner.take(snapshot, false);
         return routerPlanner;
     }
@@ -178,7 +177,7 @@ public final class LiveRouterPlanner implements RouterPlanner {
             settled.countDown();
         }
         if (!before.equals(List.of(userConfig, apiUnread, probed))) {
-            changed.run();
+            changes.fire();
         }
     }
 

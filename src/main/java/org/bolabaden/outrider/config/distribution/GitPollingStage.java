@@ -26,6 +26,7 @@ import org.bolabaden.outrider.support.events.EventSink;
 import org.bolabaden.outrider.support.events.Fault;
 import org.bolabaden.outrider.support.events.Faults;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
+import org.bolabaden.outrider.support.observe.Signal;
 import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
 import org.bolabaden.outrider.support.time.Deadline;
 
@@ -45,7 +46,13 @@ public final class GitPollingStage implements Stage {
 
     private final ConfigurationDirectory directory;
     private final GitBranchPuller puller;
-    private final Runnable changed;
+
+    /** Fires on the stage's thread when a new commit has arrived. Its listeners may block. */
+    public final Signal fetched = new Signal();
+
+    /** Fires when distribution.yaml was read again. */
+    public final Signal reconsidered = new Signal();
+
     private final EventSink events;
     private final InstantSource clock;
     private final TaskTriggerCoalescer coalescer = new TaskTriggerCoalescer();
@@ -72,13 +79,9 @@ public final class GitPollingStage implements Stage {
     /**
      * Creates the stage. If a repository is configured and nothing has been fetched yet, it tries one fetch before it
      * returns.
-     *
-     * @param changed is run on the stage's thread when a new commit has arrived, so not for that first fetch
      */
-    public GitPollingStage(
-            ConfigurationDirectory directory, Path stateDir, Runnable changed, EventSink events, InstantSource clock) {
+    public GitPollingStage(ConfigurationDirectory directory, Path stateDir, EventSink events, InstantSource clock) {
         this.directory = directory;
-        this.changed = changed;
         this.puller = new GitBranchPuller(DistributionSettings.home(stateDir), System.getenv());
         this.events = events;
         this.fetchFault = new Faults(events);
@@ -94,7 +97,7 @@ public final class GitPollingStage implements Stage {
         this.lastSuccess = puller.checkout().map(GitBranchPuller.Checkout::at);
         read();
         if (settings.git().isPresent() && puller.checkout().isEmpty()) {
-            coalescer.run(() -> fetch(() -> {}));
+            coalescer.run(this::fetch);
         }
     }
 
@@ -135,6 +138,7 @@ public final class GitPollingStage implements Stage {
         if (!settings.equals(before)) {
             requestFetch();
         }
+        reconsidered.fire();
     }
 
     /** Fetches now and waits at most 20 s for the result. Does nothing if no repository is configured. */
@@ -208,7 +212,7 @@ public final class GitPollingStage implements Stage {
         checkConflicts();
         if (coalescer.isRequested() || !untilDue().isPositive()) {
             lastFetch = Optional.of(Deadline.now());
-            coalescer.run(() -> fetch(changed));
+            coalescer.run(this::fetch);
         }
         Duration left = untilDue();
         return left.compareTo(SLICE) < 0 ? left : SLICE;
@@ -222,10 +226,10 @@ public final class GitPollingStage implements Stage {
                 .orElse(SLICE);
     }
 
-    private void fetch(Runnable onCommit) {
+    private void fetch() {
         settings.git().ifPresent(git -> {
             try {
-                succeeded(puller.poll(git), git, onCommit);
+                succeeded(puller.poll(git), git);
             } catch (FetchException fault) {
                 failed(fault);
             } catch (RuntimeException | Error broken) {
@@ -234,7 +238,7 @@ public final class GitPollingStage implements Stage {
         });
     }
 
-    private void succeeded(GitBranchPuller.PollResult result, DistributionSettings.Git git, Runnable onCommit) {
+    private void succeeded(GitBranchPuller.PollResult result, DistributionSettings.Git git) {
         lastSuccess = Optional.of(clock.instant());
         error = Optional.empty();
         switch (result) {
@@ -242,7 +246,7 @@ public final class GitPollingStage implements Stage {
             case GitBranchPuller.PollResult.Fetched fetched -> {
                 updated.incrementAndGet();
                 report(fetched, git);
-                onCommit.run();
+                this.fetched.fire();
             }
         }
         fetchFault.clear();

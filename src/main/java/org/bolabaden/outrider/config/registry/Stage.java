@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
+import org.bolabaden.outrider.support.observe.Trigger;
 
 /** A part of the sidecar that runs from its start to its stop, and follows the configuration in force. */
 public interface Stage extends AutoCloseable {
@@ -34,6 +35,11 @@ public interface Stage extends AutoCloseable {
      */
     default void endRest() {
         workers().forEach(PeriodicWorker::endRest);
+    }
+
+    /** Names the values that the stage reads, so that a change of any ends its rest. */
+    default void reads(Trigger... values) {
+        Stream.of(values).forEach(value -> value.onChange(this::endRest));
     }
 
     /** Returns the heartbeats that show whether the stage's threads are alive. */

@@ -2,28 +2,50 @@ package org.bolabaden.outrider.features.alerts;
 
 import jakarta.inject.Singleton;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.fleet.peers.PeerReportTracker;
+import org.bolabaden.outrider.report.history.History;
 import org.bolabaden.outrider.report.notify.send.HeartbeatSender;
+import org.bolabaden.outrider.report.notify.send.NotificationDispatcher;
+import org.bolabaden.outrider.report.notify.send.PeerNotificationExchange;
 import org.bolabaden.outrider.report.notify.send.UncleanStopNotifier;
 import org.bolabaden.outrider.report.overview.LatestOverview;
 import org.bolabaden.outrider.report.stages.ProxyWatch;
 import org.bolabaden.outrider.sidecar.Feature;
 import org.bolabaden.outrider.sidecar.StageContext;
+import org.bolabaden.outrider.sidecar.StageLifecycle;
 
-/** Tells the user that this sidecar lives: by a heartbeat while the node serves, and by an alert after a crash. */
+/**
+ * Connects the alerts, which are made before all stages, with the later ones. It also tells the user that this sidecar
+ * lives: by a heartbeat while the node serves, and by an alert after a crash.
+ */
 @Singleton
-public record HeartbeatFeature(
-        StageContext context, AlertsFeature alerts, ProxyWatch proxyWatch, LatestOverview latestOverview)
-        implements Feature {
-    @Override
-    public List<Stage> stages() {
-        return List.of(
-                new HeartbeatSender(context.vertx(), this::serves, context.events(), HeartbeatSender.PERIOD),
-                new UncleanStopNotifier(context.stateDirectory(), alerts::emit));
+public final class HeartbeatFeature implements Feature {
+    private final List<Stage> stages;
+
+    HeartbeatFeature(
+            StageContext context,
+            AlertsFeature alerts,
+            ProxyWatch proxies,
+            LatestOverview overview,
+            PeerReportTracker peers,
+            History history,
+            StageLifecycle lifecycle) {
+        NotificationDispatcher notifications = alerts.notifications;
+        notifications.shareWith(new PeerNotificationExchange(peers::fleet, peers::publishSoon));
+        notifications.resume(history.openCauses());
+        // Only the user's files end open faults: a container that goes is an outage.
+        lifecycle.reloaded.subscribe(notifications::configure);
+        BooleanSupplier serves = () -> proxies.deadEdge().isEmpty()
+                && overview.get().filter(HeartbeatSender::showsService).isPresent();
+        stages = List.of(
+                new HeartbeatSender(context.vertx(), serves, context.events(), HeartbeatSender.PERIOD),
+                new UncleanStopNotifier(context.stateDirectory(), notifications::emit));
     }
 
-    private boolean serves() {
-        return proxyWatch.deadEdge().isEmpty()
-                && latestOverview.get().filter(HeartbeatSender::showsService).isPresent();
+    @Override
+    public List<Stage> stages() {
+        return stages;
     }
 }

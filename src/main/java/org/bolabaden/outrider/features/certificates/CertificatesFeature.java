@@ -1,11 +1,8 @@
 package org.bolabaden.outrider.features.certificates;
 
-import io.quarkus.arc.WithCaching;
 import jakarta.enterprise.inject.Produces;
-import jakarta.inject.Provider;
 import jakarta.inject.Singleton;
 import java.util.List;
-import java.util.Optional;
 import org.bolabaden.outrider.apply.certificates.CertificateSyncStage;
 import org.bolabaden.outrider.apply.certificates.order.CertificateOrderingStage;
 import org.bolabaden.outrider.apply.certificates.order.PeerAcmeAccountVerifier;
@@ -17,13 +14,13 @@ import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
 import org.bolabaden.outrider.fleet.peers.NodeReportSection;
 import org.bolabaden.outrider.fleet.peers.PeerReportTracker;
 import org.bolabaden.outrider.fleet.peers.PeerSecretsFetcher;
-import org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop;
+import org.bolabaden.outrider.fleet.routing.CurrentRouting;
+import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
+import org.bolabaden.outrider.plan.Routing;
 import org.bolabaden.outrider.report.frontdoor.ProxyCertificateInventory;
-import org.bolabaden.outrider.sidecar.CoreListener;
 import org.bolabaden.outrider.sidecar.Feature;
 import org.bolabaden.outrider.sidecar.StageContext;
 import org.bolabaden.outrider.support.observe.DynamicLabelMeters;
-import org.bolabaden.outrider.support.observe.ReportSection;
 import org.bolabaden.outrider.support.observe.ScrapedSeries;
 
 /** Shares certificates between the nodes, orders them, and watches which ones the proxies serve. */
@@ -32,7 +29,7 @@ public record CertificatesFeature(
         CertificateSyncStage certificateSync,
         CertificateOrderingStage certificateOrders,
         ProxyCertificateInventory edgeCertificates)
-        implements Feature, CoreListener {
+        implements Feature {
     /** Both stages go by the CA's time. */
     record Clocks(AcmeServerClock ca) {}
 
@@ -50,16 +47,16 @@ public record CertificatesFeature(
             RunningConfiguration running,
             PeerReportTracker peers,
             ProxyFileWriter writer,
-            LocalHaproxy haproxy,
-            @WithCaching Provider<CertificateOrderingStage> orders) {
-        return new CertificateSyncStage(
+            LocalHaproxy haproxy) {
+        CertificateSyncStage shared = new CertificateSyncStage(
                 new PeerSecretsFetcher(context.vertx(), peers, running::settings),
                 writer,
                 () -> haproxy.actual().map(actual -> actual.worker().pid()),
                 peers::publishSoon,
-                () -> orders.get().changed(),
                 context.events(),
                 clocks.ca());
+        peers.part(PeerSecretsFetcher::of).onChange(shared::peersChanged);
+        return shared;
     }
 
     @Produces
@@ -69,19 +66,25 @@ public record CertificatesFeature(
             Clocks clocks,
             CertificateSyncStage shared,
             PeerReportTracker peers,
-            RoutingDecisionLoop discovery,
+            CurrentRouting currentRouting,
+            TraefikPoller poller,
+            Routing routing,
             ProxyFileWriter writer) {
-        return new CertificateOrderingStage(
+        CertificateOrderingStage orders = new CertificateOrderingStage(
                 shared,
                 new PeerAcmeAccountVerifier(account -> peers.token()
-                        .proofOfAccount(discovery.running().settings().peers().tokenFile(), account)),
-                () -> discovery.routing().planned(),
-                discovery.poller()::running,
+                        .proofOfAccount(
+                                currentRouting.running().settings().peers().tokenFile(), account)),
+                () -> currentRouting.decision().planned(),
+                poller::running,
                 writer,
                 context.stateDirectory(),
                 context.httpVertx(),
                 context.events(),
                 clocks.ca());
+        shared.changes.onChange(orders::changed);
+        routing.onChange(orders::changed);
+        return orders;
     }
 
     @Produces
@@ -96,18 +99,14 @@ public record CertificatesFeature(
     }
 
     @Override
-    public void onRouted() {
-        certificateOrders.changed();
-    }
-
-    @Override
     public void register(DynamicLabelMeters meters, ScrapedSeries series) {
         certificateOrders.register(meters);
         edgeCertificates.register(meters);
     }
 
-    @Override
-    public Optional<ReportSection> reportSection() {
-        return NodeReportSection.of(report -> report.withCertificates(certificateSync.report()));
+    @Produces
+    @Singleton
+    static NodeReportSection section(CertificateSyncStage shared) {
+        return report -> report.withCertificates(shared.report());
     }
 }

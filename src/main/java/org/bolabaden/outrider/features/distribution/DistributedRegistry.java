@@ -40,4 +40,9 @@ record DistributedRegistry(LocalRegistryVersion version, PeerReportTracker peerT
     public SettleTime settleTime() {
         return gitPolling.settleTime();
     }
+
+    @Override
+    public void reconsider() {
+        gitPolling.reconsider();
+    }
 }

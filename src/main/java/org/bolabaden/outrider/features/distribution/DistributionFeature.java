@@ -1,14 +1,15 @@
 package org.bolabaden.outrider.features.distribution;
 
 import jakarta.enterprise.inject.Produces;
-import jakarta.inject.Provider;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import org.bolabaden.outrider.config.distribution.GitPollingStage;
 import org.bolabaden.outrider.config.distribution.RegistrySyncMetrics;
 import org.bolabaden.outrider.config.distribution.replication.LocalRegistryVersion;
 import org.bolabaden.outrider.config.distribution.replication.RegistryReplicationStage;
+import org.bolabaden.outrider.config.registry.KnownNodes;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.running.RegistryReloader;
 import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
@@ -16,29 +17,28 @@ import org.bolabaden.outrider.fleet.peers.NodeReportSection;
 import org.bolabaden.outrider.fleet.peers.PeerReportTracker;
 import org.bolabaden.outrider.fleet.peers.PeerSecretsFetcher;
 import org.bolabaden.outrider.report.stages.Findings;
-import org.bolabaden.outrider.sidecar.CoreListener;
 import org.bolabaden.outrider.sidecar.Feature;
 import org.bolabaden.outrider.sidecar.SidecarLaunchInputs;
 import org.bolabaden.outrider.sidecar.StageContext;
 import org.bolabaden.outrider.sidecar.StageLifecycle;
 import org.bolabaden.outrider.support.observe.DynamicLabelMeters;
-import org.bolabaden.outrider.support.observe.ReportSection;
 import org.bolabaden.outrider.support.observe.ScrapedSeries;
 
 /** Brings the registry's files from a git repository, or from the peer with the newest edition. */
 @Singleton
 public record DistributionFeature(
         RegistryReloader reloader, GitPollingStage gitPolling, RegistryReplicationStage replication)
-        implements Feature, CoreListener {
+        implements Feature {
     @Produces
     @Singleton
-    static GitPollingStage git(StageContext context, SidecarLaunchInputs launch, Provider<StageLifecycle> lifecycle) {
-        return new GitPollingStage(
-                launch.directory,
-                context.stateDirectory(),
-                () -> lifecycle.get().reload(false),
-                context.events(),
-                context.clock());
+    static GitPollingStage git(StageContext context, SidecarLaunchInputs launch) {
+        return new GitPollingStage(launch.directory, context.stateDirectory(), context.events(), context.clock());
+    }
+
+    @Produces
+    @Singleton
+    static PeerReportTracker.OfferedRegistry offered(GitPollingStage git, LocalRegistryVersion local) {
+        return () -> git.isByPeers() ? local.current() : Optional.empty();
     }
 
     @Produces
@@ -57,26 +57,34 @@ public record DistributionFeature(
             GitPollingStage git,
             PeerReportTracker peers,
             RunningConfiguration running,
-            Provider<StageLifecycle> lifecycle) {
-        return new RegistryReplicationStage(
+            StageLifecycle lifecycle) {
+        RegistryReplicationStage replication = new RegistryReplicationStage(
                 launch.directory,
                 version,
                 registry,
                 git::isByPeers,
                 new PeerSecretsFetcher(context.vertx(), peers, running::settings),
-                write -> lifecycle.get().reloadAfter(write),
+                lifecycle::reloadAfter,
                 context.events());
+        replication.reads(peers.membership().versionChanges());
+        git.reconsidered.onChange(replication::reconsider);
+        git.fetched.onChange(() -> lifecycle.reload(false));
+        // Held files are judged again when more is known of the nodes, such as a new address of one.
+        AtomicReference<KnownNodes> judgedBy = new AtomicReference<>(KnownNodes.NONE);
+        peers.ticks().onChange(() -> {
+            if (registry.isHeld()) {
+                KnownNodes known = peers.membership().known();
+                if (!known.equals(judgedBy.getAndSet(known))) {
+                    lifecycle.reload(false);
+                }
+            }
+        });
+        return replication;
     }
 
     @Override
     public List<Stage> stages() {
         return List.of(gitPolling, replication);
-    }
-
-    @Override
-    public void onFilesChanged() {
-        gitPolling.reconsider();
-        replication.reconsider();
     }
 
     @Override
@@ -90,8 +98,9 @@ public record DistributionFeature(
         gitPolling.checkConflicts();
     }
 
-    @Override
-    public Optional<ReportSection> reportSection() {
-        return NodeReportSection.of(report -> report.withRegistryVersion(replication.version()));
+    @Produces
+    @Singleton
+    static NodeReportSection section(PeerReportTracker.OfferedRegistry offered) {
+        return report -> report.withRegistryVersion(offered.version());
     }
 }

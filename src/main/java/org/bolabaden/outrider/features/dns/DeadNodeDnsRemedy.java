@@ -18,7 +18,7 @@ import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.Peer;
 import org.bolabaden.outrider.fleet.peers.PeerReportTracker;
 import org.bolabaden.outrider.fleet.peers.Peers;
-import org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop;
+import org.bolabaden.outrider.fleet.routing.CurrentRouting;
 import org.bolabaden.outrider.report.frontdoor.FrontDoorStage;
 import org.bolabaden.outrider.report.overview.OverviewInput;
 import org.bolabaden.outrider.report.stages.ProxyWatch;
@@ -33,7 +33,7 @@ import org.bolabaden.outrider.support.names.HostResolver;
 record DeadNodeDnsRemedy(
         RunningConfiguration configuration,
         ProxyWatch proxyWatch,
-        RoutingDecisionLoop discoveryLoop,
+        CurrentRouting currentRouting,
         PeerReportTracker peerTracker,
         DnsRecordsStage dnsRecords,
         FrontDoorStage frontDoor) {
@@ -61,7 +61,7 @@ record DeadNodeDnsRemedy(
     private boolean isDead(Peer peer) {
         return peer.contact() == Peer.Contact.DOWN
                 && (configuration.settings().discovery().isEmpty()
-                        || discoveryLoop.links().dead().containsKey(peer.node()));
+                        || currentRouting.dead().containsKey(peer.node()));
     }
 
     private boolean hasDeadEdge(NodeName node, Peers peers) {

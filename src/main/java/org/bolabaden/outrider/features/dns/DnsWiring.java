@@ -11,7 +11,7 @@ import org.bolabaden.outrider.apply.dns.update.DnsRecordsStage;
 import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.peers.PeerReportTracker;
-import org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop;
+import org.bolabaden.outrider.fleet.routing.CurrentRouting;
 import org.bolabaden.outrider.health.drain.DrainManager;
 import org.bolabaden.outrider.report.frontdoor.ProxyCertificateInventory;
 import org.bolabaden.outrider.report.stages.ProxyWatch;
@@ -19,7 +19,7 @@ import org.bolabaden.outrider.sidecar.StageContext;
 
 /** Makes the stage for public DNS records, with what it must know of the fleet. */
 @Singleton
-record DnsWiring(RunningConfiguration configuration, RoutingDecisionLoop discoveryLoop, PeerReportTracker peerTracker) {
+record DnsWiring(RunningConfiguration configuration, CurrentRouting currentRouting, PeerReportTracker peerTracker) {
     @Produces
     @Singleton
     DnsRecordsStage records(
@@ -48,7 +48,7 @@ record DnsWiring(RunningConfiguration configuration, RoutingDecisionLoop discove
     private Map<NodeName, Instant> dead() {
         Map<NodeName, Instant> lost = new HashMap<>(peerTracker.fleet().lost(configuration.self()));
         if (configuration.settings().discovery().isPresent()) {
-            Map<NodeName, Instant> lastAlive = discoveryLoop.links().dead();
+            Map<NodeName, Instant> lastAlive = currentRouting.dead();
             lost.keySet().retainAll(lastAlive.keySet());
             lost.replaceAll((node, since) -> Collections.max(List.of(since, lastAlive.getOrDefault(node, since))));
         }

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.features.frontdoor;
 
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop;
+import org.bolabaden.outrider.fleet.routing.CurrentRouting;
 import org.bolabaden.outrider.report.overview.PathObservation;
 import org.bolabaden.outrider.support.events.Cause;
 import org.bolabaden.outrider.support.events.RequestPathStepFault;
@@ -12,7 +12,7 @@ import org.bolabaden.outrider.support.events.SiteRequestPathFault;
  * Gives a request that Traefik answers with 500 the remedy for an auth server that is named by its container. Without
  * such a response the name is no fault, since the host may resolve it.
  */
-record ForwardAuthRemedy(RoutingDecisionLoop discovery) {
+record ForwardAuthRemedy(CurrentRouting currentRouting) {
 
     PathObservation addedTo(PathObservation observation) {
         return remedy(observation.host(), observation.marks())
@@ -31,7 +31,7 @@ record ForwardAuthRemedy(RoutingDecisionLoop discovery) {
 
     private Optional<String> remedy(String host, Set<Cause.Mark> marks) {
         return marks.contains(Cause.Mark.INTERNAL_ERROR)
-                ? discovery.routing().discovered().flatMap(details -> details.authServerRemedy(host))
+                ? currentRouting.decision().discovered().flatMap(details -> details.authServerRemedy(host))
                 : Optional.empty();
     }
 }

@@ -4,17 +4,18 @@ import io.vertx.core.WorkerExecutor;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
 import org.bolabaden.outrider.apply.haproxy.LocalHaproxy;
 import org.bolabaden.outrider.apply.render.OutputUpdateLoop;
 import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.fleet.discovery.RoutesReportedHealthyToPeers;
 import org.bolabaden.outrider.fleet.peers.NodeReportSection;
 import org.bolabaden.outrider.fleet.peers.PeerReportTracker;
-import org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop;
+import org.bolabaden.outrider.fleet.routing.CurrentRouting;
 import org.bolabaden.outrider.fleet.traefik.TraefikMetricsExporter;
+import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.health.outliers.OutlierDetectionStage;
 import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
@@ -25,29 +26,26 @@ import org.bolabaden.outrider.report.frontdoor.HealthRecheckOnCertificateChange;
 import org.bolabaden.outrider.report.frontdoor.MissingDnsRecordCheck;
 import org.bolabaden.outrider.report.frontdoor.ProxyCertificateInventory;
 import org.bolabaden.outrider.report.frontdoor.RequestPathMonitor;
-import org.bolabaden.outrider.report.history.HistoryRecordingStage;
+import org.bolabaden.outrider.report.history.History;
+import org.bolabaden.outrider.report.overview.LatestOverview;
 import org.bolabaden.outrider.report.stages.Findings;
-import org.bolabaden.outrider.report.stages.OverviewStage;
 import org.bolabaden.outrider.report.stages.ServiceOverview;
 import org.bolabaden.outrider.report.traffic.HealthCheckCounter;
 import org.bolabaden.outrider.sidecar.Feature;
 import org.bolabaden.outrider.sidecar.StageContext;
 import org.bolabaden.outrider.support.names.SiteNameLookup;
 import org.bolabaden.outrider.support.observe.DynamicLabelMeters;
-import org.bolabaden.outrider.support.observe.ReportSection;
 import org.bolabaden.outrider.support.observe.ScrapedSeries;
 
 /** Checks that this node's proxies serve each name, and finds the step at which a client would fail. */
 @Singleton
-public record FrontDoorFeature(
-        RequestPathFaultCollector paths, FrontDoorStage frontDoor, LocalContainerFaults containerFaults)
-        implements Feature {
+public record FrontDoorFeature(RequestPathFaultCollector paths, FrontDoorStage frontDoor) implements Feature {
     @Produces
     @Singleton
     static FrontDoorStage stage(
             StageContext context,
             LatestPlan plans,
-            RoutingDecisionLoop discovery,
+            CurrentRouting currentRouting,
             OutputUpdateLoop outputs,
             LocalHaproxy haproxy,
             ProxyCertificateInventory served,
@@ -56,39 +54,43 @@ public record FrontDoorFeature(
             TraefikMetricsExporter traefik,
             HealthCheckCounter counter,
             OutlierDetectionStage outliers,
-            HistoryRecordingStage history,
-            OverviewStage overview,
+            History history,
+            LatestOverview overview,
+            TraefikPoller poller,
+            RoutesReportedHealthyToPeers healthyRoutes,
             PeerReportTracker peers) {
         WorkerExecutor resolving = context.vertx().createSharedWorkerExecutor("name-lookups", 2);
-        return new FrontDoorStage(
+        FrontDoorStage stage = new FrontDoorStage(
                 new FrontDoorStage.Inputs(
                         plans::get,
                         outputs::statuses,
-                        discovery.poller(),
+                        poller,
                         () -> haproxy.actual().isPresent(),
-                        discovery.healthyRoutes()::misrouted,
-                        discovery::labelFaults,
+                        healthyRoutes::misrouted,
+                        currentRouting::labelFaults,
                         new MissingDnsRecordCheck(
                                 SiteNameLookup.ofTheMachine(),
                                 lookup -> resolving.executeBlocking(Executors.callable(lookup), false),
-                                overview::judgeSoon)),
+                                overview.outdated::fire)),
                 served,
                 new HealthRecheckOnCertificateChange.Inputs(
-                        discovery::watched,
+                        currentRouting::watched,
                         backend -> health.of(backend).flatMap(BackendHealth::last),
                         engine::probeOnce,
                         engine::doubt),
                 new RequestPathMonitor.Inputs(
-                        haproxy.stage().map(stage -> new HaproxyFrontends(stage, context.settings())),
+                        haproxy.stage().map(sync -> new HaproxyFrontends(sync, context.settings())),
                         traefik,
                         counter,
                         outliers::errors,
                         () -> history.openCauses().stream()
                                 .flatMap(cause -> cause.down().stream())
                                 .collect(Collectors.toSet()),
-                        overview::judgeSoon,
+                        overview.outdated::fire,
                         peers::publishSoon),
                 context.events());
+        stage.reads(plans, currentRouting, outputs.changes(), haproxy, poller.changes(), traefik::onChange);
+        return stage;
     }
 
     @Produces
@@ -112,9 +114,9 @@ public record FrontDoorFeature(
         paths.addTo(findings);
     }
 
-    @Override
-    public Optional<ReportSection> reportSection() {
-        return NodeReportSection.of(
-                report -> report.at(frontDoor.ownAddresses()).withFaults(containerFaults.all()));
+    @Produces
+    @Singleton
+    static NodeReportSection section(FrontDoorStage stage, LocalContainerFaults faults) {
+        return report -> report.at(stage.ownAddresses()).withFaults(faults.all());
     }
 }

@@ -11,7 +11,7 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
 import org.bolabaden.outrider.fleet.containerhealth.RedundantCheckFilter;
 import org.bolabaden.outrider.fleet.docker.Container;
-import org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop;
+import org.bolabaden.outrider.fleet.routing.CurrentRouting;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.report.frontdoor.FrontDoorStage;
 import org.bolabaden.outrider.support.events.RequestPathStep;
@@ -27,19 +27,19 @@ final class LocalContainerFaults {
 
     private final RunningConfiguration configuration;
     private final HealthTracker healthTracker;
-    private final RoutingDecisionLoop discoveryLoop;
+    private final CurrentRouting currentRouting;
     private final RedundantCheckFilter checkFilter;
     private final FrontDoorStage frontDoor;
 
     LocalContainerFaults(
             RunningConfiguration configuration,
             HealthTracker healthTracker,
-            RoutingDecisionLoop discoveryLoop,
+            CurrentRouting currentRouting,
             RedundantCheckFilter checkFilter,
             FrontDoorStage frontDoor) {
         this.configuration = configuration;
         this.healthTracker = healthTracker;
-        this.discoveryLoop = discoveryLoop;
+        this.currentRouting = currentRouting;
         this.checkFilter = checkFilter;
         this.frontDoor = frontDoor;
     }
@@ -48,17 +48,17 @@ final class LocalContainerFaults {
         return Stream.of(
                         found(),
                         unhealthy(),
-                        frontDoor.failedContainers().stream().map(new ForwardAuthRemedy(discoveryLoop)::addedTo))
+                        frontDoor.failedContainers().stream().map(new ForwardAuthRemedy(currentRouting)::addedTo))
                 .flatMap(Function.identity())
                 .toList();
     }
 
     private Stream<SiteRequestPathFault> found() {
         return Stream.of(
-                        discoveryLoop.view().labelFaults().stream(),
+                        currentRouting.labelFaults().stream(),
                         checkFilter.faults().stream(),
-                        PublishedPortFaults.of(discoveryLoop, configuration.services(), healthTracker::snapshot)
-                                .atOtherAddress(discoveryLoop.view().containers(), Instant.now()))
+                        PublishedPortFaults.of(currentRouting, configuration.services(), healthTracker::snapshot)
+                                .atOtherAddress(currentRouting.containers(), Instant.now()))
                 .flatMap(Function.identity());
     }
 
@@ -67,11 +67,11 @@ final class LocalContainerFaults {
      * open.
      */
     private Stream<SiteRequestPathFault> unhealthy() {
-        return discoveryLoop.view().containers().stream()
+        return currentRouting.containers().stream()
                 .filter(container ->
                         container.health() == Container.Health.UNHEALTHY && container.hasLabelBelow("outrider."))
                 .flatMap(container ->
-                        PublishedPortFaults.of(discoveryLoop, configuration.services(), Map::of).backends().stream()
+                        PublishedPortFaults.of(currentRouting, configuration.services(), Map::of).backends().stream()
                                 .filter(backend -> backend.local()
                                         && container.ports().stream()
                                                 .anyMatch(port -> port.published()

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.docker.ComposePortsLine;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
-import org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop;
+import org.bolabaden.outrider.fleet.routing.CurrentRouting;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
@@ -38,8 +38,8 @@ record PublishedPortFaults(List<Backend> backends, Map<BackendId, BackendHealth>
     private static final Duration HEAD_START = Duration.ofSeconds(3);
 
     static PublishedPortFaults of(
-            RoutingDecisionLoop discovery, Registry services, Supplier<Map<BackendId, BackendHealth>> health) {
-        List<Backend> backends = discovery.view().labelledServices().stream()
+            CurrentRouting currentRouting, Registry services, Supplier<Map<BackendId, BackendHealth>> health) {
+        List<Backend> backends = currentRouting.labelledServices().stream()
                 .sorted()
                 .flatMap(name -> services.service(new ServiceName(name)).stream())
                 .flatMap(service -> service.backends().stream())

@@ -26,8 +26,8 @@ import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.Peer;
 import org.bolabaden.outrider.fleet.peers.PeerReportTracker;
+import org.bolabaden.outrider.fleet.routing.CurrentRouting;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
-import org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
@@ -56,7 +56,7 @@ import org.jspecify.annotations.Nullable;
 final class RequestPathFaultCollector {
 
     private final RunningConfiguration configuration;
-    private final RoutingDecisionLoop discoveryLoop;
+    private final CurrentRouting currentRouting;
     private final PeerReportTracker peerTracker;
     private final CertificateOrderingStage certificateOrders;
     private final ProxyCertificateInventory edgeCertificates;
@@ -65,14 +65,14 @@ final class RequestPathFaultCollector {
 
     RequestPathFaultCollector(
             RunningConfiguration configuration,
-            RoutingDecisionLoop discoveryLoop,
+            CurrentRouting currentRouting,
             PeerReportTracker peerTracker,
             CertificateOrderingStage certificateOrders,
             ProxyCertificateInventory edgeCertificates,
             FrontDoorStage frontDoor,
             LocalContainerFaults containerFaults) {
         this.configuration = configuration;
-        this.discoveryLoop = discoveryLoop;
+        this.currentRouting = currentRouting;
         this.peerTracker = peerTracker;
         this.certificateOrders = certificateOrders;
         this.edgeCertificates = edgeCertificates;
@@ -86,20 +86,20 @@ final class RequestPathFaultCollector {
         findings.requestPaths(
                 new LocalProxyObservations(
                         frontDoor.observations().stream()
-                                .map(new ForwardAuthRemedy(discoveryLoop)::addedTo)
+                                .map(new ForwardAuthRemedy(currentRouting)::addedTo)
                                 .toList(),
                         reading.seen(),
                         reading.failedAtOwners(),
                         frontDoor.routed(),
                         edgeCertificates.described(),
                         hops(),
-                        discoveryLoop.view().labelledServices()),
+                        currentRouting.labelledServices()),
                 reading.found());
     }
 
     /** Says how requests are passed on to each other node, at the first of its entry points. */
     private Map<NodeName, String> hops() {
-        return discoveryLoop.view().status().hops().stream()
+        return currentRouting.status().hops().stream()
                 .filter(hop -> hop.kind() != HopToPeerEntryPoint.Kind.NONE)
                 .sorted(Comparator.comparing(HopToPeerEntryPoint::scheme))
                 .collect(Collectors.toMap(
@@ -260,7 +260,7 @@ final class RequestPathFaultCollector {
 
         private Stream<SiteRequestPathFault> ofPorts(Peer peer, NodeReport report) {
             return peer.answersDirectly() && !report.containers().isEmpty()
-                    ? PublishedPortFaults.of(discoveryLoop, configuration.services(), () -> health)
+                    ? PublishedPortFaults.of(currentRouting, configuration.services(), () -> health)
                             .behindFirewall(peer.node(), report, Instant.now())
                     : Stream.empty();
         }
@@ -272,10 +272,10 @@ final class RequestPathFaultCollector {
             if (!peer.answersDirectly()
                     || peer.heardOnlyBy().isPresent()
                     || !report.deadProxies().isEmpty()
-                    || discoveryLoop.view().detour(peer.node()).isPresent()) {
+                    || currentRouting.detour(peer.node()).isPresent()) {
                 return Stream.empty();
             }
-            return discoveryLoop.view().watched().stream()
+            return currentRouting.watched().stream()
                     .filter(backend -> backend.backend().node().equals(peer.node())
                             && report.healthyRoutes().healthy().contains(backend.route()))
                     .flatMap(backend -> Stream.ofNullable(

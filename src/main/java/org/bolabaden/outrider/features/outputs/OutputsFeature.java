@@ -1,10 +1,10 @@
 package org.bolabaden.outrider.features.outputs;
 
 import jakarta.enterprise.inject.Produces;
-import jakarta.inject.Provider;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.HaproxyMetrics;
 import org.bolabaden.outrider.apply.haproxy.LocalHaproxy;
 import org.bolabaden.outrider.apply.proxyfiles.ProxyFileWriter;
@@ -14,11 +14,14 @@ import org.bolabaden.outrider.apply.render.RenderMetrics;
 import org.bolabaden.outrider.apply.traefik.LiveRouterPlanner;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
+import org.bolabaden.outrider.fleet.peers.PeerReportTracker;
+import org.bolabaden.outrider.fleet.peers.Peers;
 import org.bolabaden.outrider.report.api.json.StatusDetails;
 import org.bolabaden.outrider.report.api.json.StatusJson;
 import org.bolabaden.outrider.report.stages.Findings;
 import org.bolabaden.outrider.sidecar.Feature;
 import org.bolabaden.outrider.sidecar.StageContext;
+import org.bolabaden.outrider.support.observe.Signal;
 
 /** Renders the proxies' files from each plan, checks them, and has the proxies load them. */
 @Singleton
@@ -37,12 +40,13 @@ public record OutputsFeature(
             HaproxyMetrics metrics,
             LiveRouterPlanner routers,
             ProxyFileWriter writer,
-            Provider<OutputUpdateLoop> self) {
-        return new OutputUpdateLoop(
+            PeerReportTracker peers) {
+        Signal unfinished = new Signal();
+        OutputUpdateLoop loop = new OutputUpdateLoop(
                 OutputUpdaterFactory.outputs(
                         context.settings(),
                         haproxy.stage(),
-                        () -> self.get().renderSoon(),
+                        unfinished::fire,
                         context.events(),
                         new RenderMetrics(context.meters()),
                         metrics,
@@ -51,6 +55,10 @@ public record OutputsFeature(
                 writer::await,
                 plan -> haproxy.stage().ifPresent(stage -> stage.reconcileLoop().filesWritten(plan)),
                 routers);
+        // HAProxy may have started with a file that was just being replaced.
+        Stream.of(unfinished, routers.changes, peers.part(Peers::protectedSites), haproxy.firstContact())
+                .forEach(trigger -> trigger.onChange(loop::renderSoon));
+        return loop;
     }
 
     @Override

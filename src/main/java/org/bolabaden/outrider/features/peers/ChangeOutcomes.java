@@ -25,7 +25,7 @@ public record ChangeOutcomes(
         RunningConfiguration configuration,
         PrimaryTrackingStage primaryTracker,
         LatestPlan latestPlan,
-        RoutingDecisionLoop discoveryLoop,
+        RoutingDecisionLoop routingLoop,
         PeerReportTracker peerTracker,
         OutputUpdateLoop outputLoop,
         DrainManager drainManager,
@@ -57,9 +57,8 @@ public record ChangeOutcomes(
 
     /** Returns the outcome of {@code outrider forget}. */
     public ChangeOutcome ofForgottenNames() {
-        GoneReport own = discoveryLoop.routing().report().gone();
-        return ofFleet(
-                true, report -> report.gone().hasForgottenAllOf(own), discoveryLoop.forgottenUnsaved(), List.of());
+        GoneReport own = routingLoop.view().decision().report().gone();
+        return ofFleet(true, report -> report.gone().hasForgottenAllOf(own), routingLoop.forgottenUnsaved(), List.of());
     }
 
     /** Returns the outcome of {@code outrider forget-primary}, which is for this node alone. */

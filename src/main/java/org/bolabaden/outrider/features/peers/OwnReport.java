@@ -1,14 +1,17 @@
 package org.bolabaden.outrider.features.peers;
 
+import io.quarkus.arc.All;
 import jakarta.inject.Singleton;
+import java.util.List;
 import org.bolabaden.outrider.apply.haproxy.sessions.DrainingSessionsCounter;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.running.RegistryReloader;
+import org.bolabaden.outrider.fleet.discovery.RoutesReportedHealthyToPeers;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.NodeReportSection;
 import org.bolabaden.outrider.fleet.peers.PeerReportTracker;
+import org.bolabaden.outrider.fleet.routing.CurrentRouting;
 import org.bolabaden.outrider.fleet.routing.RoutingDecision;
-import org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.health.drain.DrainManager;
 import org.bolabaden.outrider.health.outliers.OutlierDetectionStage;
@@ -17,14 +20,13 @@ import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
 import org.bolabaden.outrider.operate.DrainedSessions;
 import org.bolabaden.outrider.plan.Routing;
 import org.bolabaden.outrider.report.stages.ProxyWatch;
-import org.bolabaden.outrider.sidecar.Feature;
-import org.bolabaden.outrider.sidecar.Features;
 import org.bolabaden.outrider.support.observe.SidecarStart;
 
 /** Makes what this node tells its peers of itself: the core's state, its routes, and each feature's section. */
 @Singleton
 record OwnReport(
-        Features features,
+        RoutesReportedHealthyToPeers healthyRoutes,
+        @All List<NodeReportSection> sections,
         SidecarStart start,
         RegistryReloader reloader,
         Routing routing,
@@ -33,11 +35,11 @@ record OwnReport(
         OutlierDetectionStage outlierStage,
         ProxyWatch proxyWatch,
         DrainedSessions drainedSessions,
-        RoutingDecisionLoop discoveryLoop,
+        CurrentRouting currentRouting,
         PeerReportTracker peerTracker) {
     /** Asks HAProxy while something is drained. */
     NodeReport get() {
-        RoutingDecision decision = discoveryLoop.routing();
+        RoutingDecision decision = currentRouting.decision();
         Configuration running = decision.running();
         LocalRoutingReport own = decision.report();
         NodeReport report = NodeReport.of(
@@ -54,14 +56,12 @@ record OwnReport(
                 .withGone(own.gone())
                 .withExposure(own.exposure())
                 .withHolders(own.holders())
-                .withHealthyRoutes(discoveryLoop.healthyRoutes().routes())
-                .withContainerNames(discoveryLoop.view().serviceContainers())
+                .withHealthyRoutes(healthyRoutes.routes())
+                .withContainerNames(currentRouting.serviceContainers())
                 .withEjected(outlierStage.ejectedCopies(running.registry()))
                 .withInterfaces(peerTracker.membership().ownAddresses());
-        for (Feature feature : features.all()) {
-            if (feature.reportSection().orElse(null) instanceof NodeReportSection section) {
-                report = section.addTo(report);
-            }
+        for (NodeReportSection section : sections) {
+            report = section.addTo(report);
         }
         return report;
     }

@@ -7,12 +7,13 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.bolabaden.outrider.fleet.discovery.RoutesReportedHealthyToPeers;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.discovery.routes.RouteHealthReport;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
 import org.bolabaden.outrider.fleet.peers.PeerReportCollector;
-import org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop;
+import org.bolabaden.outrider.fleet.routing.CurrentRouting;
 import org.bolabaden.outrider.fleet.routing.reports.PendingLongPolls;
 import org.bolabaden.outrider.report.api.RequestHold;
 import org.bolabaden.outrider.support.observe.MemoizedResult;
@@ -32,17 +33,25 @@ class PeerRouteLongPollHandler implements RequestHold {
 
     private static final Pattern MILLIS = Pattern.compile("[0-9]{1,9}");
 
+    private final PendingLongPolls waiters;
+    private final RoutesReportedHealthyToPeers healthyRoutes;
     private final Vertx vertx;
-    private final RoutingDecisionLoop discovery;
+    private final CurrentRouting currentRouting;
     private final PendingLongPolls waiting;
 
     // Hashing a thousand routes for each poll would cost more than answering it.
     private final MemoizedResult<String> ownEnd = new MemoizedResult<>();
 
-    PeerRouteLongPollHandler(Vertx vertx, RoutingDecisionLoop discovery) {
+    PeerRouteLongPollHandler(
+            PendingLongPolls waiters,
+            RoutesReportedHealthyToPeers healthyRoutes,
+            Vertx vertx,
+            CurrentRouting currentRouting) {
+        this.waiters = waiters;
+        this.healthyRoutes = healthyRoutes;
         this.vertx = vertx;
-        this.discovery = discovery;
-        this.waiting = discovery.waiters();
+        this.currentRouting = currentRouting;
+        this.waiting = waiters;
     }
 
     /**
@@ -60,10 +69,7 @@ class PeerRouteLongPollHandler implements RequestHold {
         Runnable resume = () -> loop.runOnContext(_ -> next.run());
         waiting.add(resume);
         // Compare only after the request is registered, so that a change at this very moment is not missed.
-        if (knows(
-                request.getHeader("If-None-Match"),
-                discovery.own(),
-                discovery.healthyRoutes().routes())) {
+        if (knows(request.getHeader("If-None-Match"), currentRouting.own(), healthyRoutes.routes())) {
             vertx.setTimer(millis, over -> waiting.release(resume));
         } else {
             waiting.release(resume);

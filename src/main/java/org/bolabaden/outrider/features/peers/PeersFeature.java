@@ -5,19 +5,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Stage;
-import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
-import org.bolabaden.outrider.fleet.peers.HealthCheckDeduplicator;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
+import org.bolabaden.outrider.fleet.peers.OwnReportExchange;
 import org.bolabaden.outrider.fleet.peers.Peer;
 import org.bolabaden.outrider.fleet.peers.PeerReportTracker;
-import org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop;
-import org.bolabaden.outrider.health.probe.ProbeResult;
-import org.bolabaden.outrider.health.verdicts.BackendVerdictChange;
+import org.bolabaden.outrider.fleet.routing.CurrentRouting;
 import org.bolabaden.outrider.report.api.json.StatusDetails;
 import org.bolabaden.outrider.report.api.json.StatusJson;
 import org.bolabaden.outrider.report.overview.OverviewInput;
 import org.bolabaden.outrider.report.stages.Findings;
-import org.bolabaden.outrider.sidecar.CoreListener;
 import org.bolabaden.outrider.sidecar.Feature;
 import org.bolabaden.outrider.support.observe.DynamicLabelMeters;
 import org.bolabaden.outrider.support.observe.ScrapedSeries;
@@ -25,30 +21,19 @@ import org.bolabaden.outrider.support.observe.ScrapedSeries;
 /** Exchanges reports with the other nodes' sidecars, and knows who is in the fleet. */
 @Singleton
 public record PeersFeature(
-        HealthCheckDeduplicator sharing,
+        OwnReportExchange exchange,
         OwnAddressInput address,
-        RunningConfiguration configuration,
-        RoutingDecisionLoop discoveryLoop,
+        CurrentRouting currentRouting,
         PeerReportTracker peerTracker)
-        implements Feature, CoreListener, StatusDetails {
+        implements Feature, StatusDetails {
     @Override
     public List<Stage> stages() {
-        return List.of(peerTracker, new OwnAddressWatch(address::read));
-    }
-
-    @Override
-    public void onVerdict(BackendVerdictChange change, Optional<ProbeResult> lastCheck) {
-        peerTracker.publishSoon();
-    }
-
-    @Override
-    public void onConfigured() {
-        peerTracker.publishSoon();
+        return List.of(peerTracker, exchange, new OwnAddressWatch(address::read));
     }
 
     @Override
     public void register(DynamicLabelMeters meters, ScrapedSeries series) {
-        peerTracker.register(meters, () -> configuration.services().files(), sharing);
+        exchange.register(meters);
     }
 
     @Override
@@ -87,8 +72,7 @@ public record PeersFeature(
      * itself silent rests on an old report, and is ignored.
      */
     private Optional<OverviewInput.MissingLink> link(Peer peer) {
-        return discoveryLoop
-                .view()
+        return currentRouting
                 .detour(peer.node())
                 .filter(via -> peerTracker.fleet().of(via).filter(Peer::up).isPresent())
                 .map(via -> new OverviewInput.MissingLink(via.value(), true))

@@ -27,7 +27,7 @@ import org.bolabaden.outrider.fleet.peers.PeerAdmission;
 import org.bolabaden.outrider.fleet.peers.PeerReportCollector;
 import org.bolabaden.outrider.fleet.peers.PeerReportTracker;
 import org.bolabaden.outrider.fleet.peers.auth.AuthenticationInfoHeader;
-import org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop;
+import org.bolabaden.outrider.fleet.routing.CurrentRouting;
 import org.bolabaden.outrider.health.probe.ProbeRequestCountExchange;
 import org.bolabaden.outrider.report.api.ErrorResponses;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -47,7 +47,7 @@ public class PeersResource {
     private static final int FORBIDDEN = 403;
 
     private final RunningConfiguration configuration;
-    private final RoutingDecisionLoop discoveryLoop;
+    private final CurrentRouting currentRouting;
     private final PeerReportTracker peerTracker;
     private final OwnReport ownReport;
     private final PeerJson peerJson;
@@ -59,13 +59,13 @@ public class PeersResource {
 
     PeersResource(
             RunningConfiguration configuration,
-            RoutingDecisionLoop discoveryLoop,
+            CurrentRouting currentRouting,
             PeerReportTracker peerTracker,
             OwnReport ownReport,
             PeerJson peerJson,
             PeerAuthentication authentication) {
         this.configuration = configuration;
-        this.discoveryLoop = discoveryLoop;
+        this.currentRouting = currentRouting;
         this.peerTracker = peerTracker;
         this.ownReport = ownReport;
         this.peerJson = peerJson;
@@ -103,7 +103,7 @@ public class PeersResource {
             client.requireMeans(configuration.settings().node());
             return removal(client);
         }
-        if (discoveryLoop.view().lacksOwnContainers()) {
+        if (currentRouting.lacksOwnContainers()) {
             throw new ServiceUnavailableException(
                     "this sidecar has lost its saved state, and has not listed its containers yet; retry later");
         }

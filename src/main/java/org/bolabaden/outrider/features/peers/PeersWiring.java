@@ -1,14 +1,13 @@
 package org.bolabaden.outrider.features.peers;
 
-import io.quarkus.arc.WithCaching;
 import jakarta.enterprise.inject.Produces;
-import jakarta.inject.Provider;
 import jakarta.inject.Singleton;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
-import org.bolabaden.outrider.config.distribution.replication.RegistryReplicationStage;
 import org.bolabaden.outrider.config.registry.running.RegistryReloader;
 import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
 import org.bolabaden.outrider.fleet.peers.HealthCheckDeduplicator;
+import org.bolabaden.outrider.fleet.peers.OwnReportExchange;
 import org.bolabaden.outrider.fleet.peers.PeerReportTracker;
 import org.bolabaden.outrider.fleet.routing.saved.ServicesExpectedAfterRestore;
 import org.bolabaden.outrider.health.drain.DrainManager;
@@ -17,8 +16,10 @@ import org.bolabaden.outrider.health.probe.ProbeRequestCountExchange;
 import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
 import org.bolabaden.outrider.health.sentinel.PrimaryTrackingStage;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
+import org.bolabaden.outrider.health.verdicts.JudgedCheck;
 import org.bolabaden.outrider.plan.PlannerThread;
 import org.bolabaden.outrider.sidecar.StageContext;
+import org.bolabaden.outrider.support.observe.Topic;
 
 /** Makes the stage for the peers' reports. It is made before the registry is loaded, since it may hold a change of that. */
 final class PeersWiring {
@@ -28,35 +29,47 @@ final class PeersWiring {
     @Singleton
     static PeerReportTracker peers(
             StageContext context,
-            RunningConfiguration running,
+            PeerReportTracker.OfferedRegistry offered,
             PlannerThread planner,
-            @WithCaching Provider<OwnReport> report,
-            @WithCaching Provider<DrainManager> drains,
-            @WithCaching Provider<RegistryReplicationStage> replication,
-            @WithCaching Provider<HealthCheckDeduplicator> sharing,
-            Provider<PrimaryTrackingStage> primaries,
-            @WithCaching Provider<PeerNews> news) {
+            Topic<JudgedCheck> verdicts) {
         ServicesExpectedAfterRestore.keepExpected(
                 context.settings().node(),
                 context.stateDirectory(),
                 context.events(),
                 context.clock().instant());
-        return new PeerReportTracker(
+        PeerReportTracker peers =
+                new PeerReportTracker(context.vertx(), context.settings(), offered, context.events(), context.clock());
+        peers.drains().onChange(planner::replan);
+        verdicts.onChange(peers::publishSoon);
+        AtomicBoolean removed = new AtomicBoolean();
+        peers.ticks().onChange(() -> {
+            boolean now = peers.membership().isRemoved();
+            if (removed.getAndSet(now) != now) {
+                planner.replan();
+            }
+        });
+        return peers;
+    }
+
+    @Produces
+    @Singleton
+    static OwnReportExchange exchange(
+            StageContext context,
+            PeerReportTracker peers,
+            OwnReport report,
+            RunningConfiguration running,
+            DrainManager drains,
+            HealthCheckDeduplicator sharing,
+            PrimaryTrackingStage primaries) {
+        return new OwnReportExchange(
                 context.vertx(),
-                context.settings(),
-                new PeerReportTracker.Inputs(
-                        () -> report.get().get(),
-                        running::get,
-                        () -> drains.get().inForce(),
-                        () -> replication.get().version(),
-                        sharing::get,
-                        service -> primaries.get().offeredAt(service, running.services())),
-                new PeerReportTracker.Listeners(
-                        planner::replan,
-                        () -> news.get().onRoutes(),
-                        () -> news.get().onCertificates(),
-                        () -> news.get().onProtectedSites(),
-                        () -> news.get().onMembers()),
+                peers,
+                new OwnReportExchange.Inputs(
+                        report::get,
+                        running,
+                        drains::inForce,
+                        sharing,
+                        service -> primaries.offeredAt(service, running.services())),
                 context.events(),
                 context.clock());
     }

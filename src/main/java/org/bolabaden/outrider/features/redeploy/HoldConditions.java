@@ -18,7 +18,7 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.features.traefik.TraefikDrainProgress;
 import org.bolabaden.outrider.fleet.discovery.connectivity.OwnHopProbe;
 import org.bolabaden.outrider.fleet.discovery.hops.HaproxyToLocalTraefikHop;
-import org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop;
+import org.bolabaden.outrider.fleet.routing.CurrentRouting;
 
 /**
  * The conditions under which it is known to be safe to hold a site's requests. Each method returns the one that is not
@@ -26,7 +26,7 @@ import org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop;
  */
 @Singleton
 record HoldConditions(
-        RunningConfiguration configuration, RoutingDecisionLoop discoveryLoop, TraefikDrainProgress traefikSessions) {
+        RunningConfiguration configuration, CurrentRouting currentRouting, TraefikDrainProgress traefikSessions) {
     private static final List<String> TEMPLATES = List.of("builtin:traefik-http", "builtin:haproxy-tcp");
 
     Optional<HoldTable> table() {
@@ -46,7 +46,7 @@ record HoldConditions(
         if (service.section() != RegistrySection.HTTP) {
             return Optional.of("only HTTP requests can wait");
         }
-        Optional<HaproxyToLocalTraefikHop> hop = discoveryLoop.view().ownHop();
+        Optional<HaproxyToLocalTraefikHop> hop = currentRouting.ownHop();
         if (service.route().isEmpty() || hop.isEmpty()) {
             return Optional.of("only a site with Traefik's labels can be held");
         }
@@ -82,8 +82,7 @@ record HoldConditions(
      * against them.
      */
     HopConfig.Listener returnListener(List<Service> services) {
-        return discoveryLoop
-                .view()
+        return currentRouting
                 .ownHop()
                 .orElseThrow()
                 .listener(configuration.settings().discovery().orElseThrow().hopBind(), schemes(services.stream()));

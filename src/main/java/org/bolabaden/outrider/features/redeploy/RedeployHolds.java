@@ -22,9 +22,9 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.DurationText;
 import org.bolabaden.outrider.features.traefik.LocalCopies;
 import org.bolabaden.outrider.features.traefik.TraefikDrainProgress;
+import org.bolabaden.outrider.fleet.docker.DockerContainerWatcher;
 import org.bolabaden.outrider.fleet.docker.DockerFilter;
 import org.bolabaden.outrider.fleet.peers.PeerReportTracker;
-import org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop;
 import org.bolabaden.outrider.health.drain.DrainManager;
 import org.bolabaden.outrider.health.drain.ReleasePace;
 import org.bolabaden.outrider.health.drain.SiteHold;
@@ -52,10 +52,10 @@ public final class RedeployHolds {
     private static final Duration FOR_THE_QUEUE = Duration.ofSeconds(3);
     private static final Duration POLL = Duration.ofMillis(150);
 
+    private final DockerContainerWatcher docker;
     private final LocalCopies localCopies;
     private final EventLog eventLog;
     private final RunningConfiguration configuration;
-    private final RoutingDecisionLoop discoveryLoop;
     private final PeerReportTracker peerTracker;
     private final TraefikDrainProgress traefikSessions;
     private final OperatorCommandExecutor operator;
@@ -87,8 +87,8 @@ public final class RedeployHolds {
     }
 
     RedeployHolds(
+            DockerContainerWatcher docker,
             DrainManager drainManager,
-            RoutingDecisionLoop discoveryLoop,
             PeerReportTracker peerTracker,
             TraefikDrainProgress traefikSessions,
             OperatorCommandExecutor operator,
@@ -96,10 +96,10 @@ public final class RedeployHolds {
             RunningConfiguration configuration,
             EventLog eventLog,
             LocalCopies localCopies) {
+        this.docker = docker;
         this.localCopies = localCopies;
         this.eventLog = eventLog;
         this.configuration = configuration;
-        this.discoveryLoop = discoveryLoop;
         this.peerTracker = peerTracker;
         this.traefikSessions = traefikSessions;
         this.operator = operator;
@@ -286,7 +286,7 @@ public final class RedeployHolds {
             throw new RefusedException("this Traefik asks Docker directly");
         }
         try {
-            discoveryLoop.docker().passedEarly(container);
+            docker.passedEarly(container);
         } catch (IOException silent) {
             throw new RefusedException(String.valueOf(silent.getMessage()));
         }

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.fleet.discovery.RoutesReportedHealthyToPeers;
 import org.bolabaden.outrider.fleet.discovery.routes.RouteHealthReport;
 import org.bolabaden.outrider.fleet.peers.PeerReportTracker;
-import org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop;
 import org.bolabaden.outrider.health.drain.DrainManager;
 import org.bolabaden.outrider.report.overview.NodeState;
 import org.bolabaden.outrider.report.overview.Overview;
@@ -21,16 +21,17 @@ import org.bolabaden.outrider.support.events.CauseKind;
 /** Keeps a site whose containers are being replaced from counting as down. */
 @Singleton
 final class UpdateExcuses implements OverviewAmendment {
+    private final RoutesReportedHealthyToPeers healthyRoutes;
     private final DrainManager drainManager;
-    private final RoutingDecisionLoop discoveryLoop;
     private final PeerReportTracker peerTracker;
     // The overview's lock guards these two.
     private RedeployGraceTimers updates = RedeployGraceTimers.NONE;
     private Set<String> held = Set.of();
 
-    UpdateExcuses(DrainManager drainManager, RoutingDecisionLoop discoveryLoop, PeerReportTracker peerTracker) {
+    UpdateExcuses(
+            RoutesReportedHealthyToPeers healthyRoutes, DrainManager drainManager, PeerReportTracker peerTracker) {
+        this.healthyRoutes = healthyRoutes;
         this.drainManager = drainManager;
-        this.discoveryLoop = discoveryLoop;
         this.peerTracker = peerTracker;
     }
 
@@ -38,7 +39,7 @@ final class UpdateExcuses implements OverviewAmendment {
     public Set<String> excused(NodeState state) {
         List<RouteHealthReport> reports =
                 new ArrayList<>(peerTracker.fleet().healthyRoutes().values());
-        reports.add(discoveryLoop.healthyRoutes().routes());
+        reports.add(healthyRoutes.routes());
         updates = updates.withAnnounced(SitesBeingRedeployed.of(state.plan(), reports), state.now());
         held = drainManager.holds().inForce().stream()
                 .flatMap(hold -> hold.held().stream())

@@ -11,11 +11,13 @@ import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.fleet.containerhealth.RedundantCheckFilter;
+import org.bolabaden.outrider.fleet.discovery.RoutesReportedHealthyToPeers;
+import org.bolabaden.outrider.fleet.discovery.connectivity.TraefikReachabilityMonitor;
 import org.bolabaden.outrider.fleet.discovery.routes.CopyUnreadyReason;
 import org.bolabaden.outrider.fleet.peers.HealthCheckDeduplicator;
 import org.bolabaden.outrider.fleet.peers.PeerReportTracker;
+import org.bolabaden.outrider.fleet.routing.CurrentRouting;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
-import org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop;
 import org.bolabaden.outrider.health.probe.ProbeListener;
 import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
@@ -26,34 +28,51 @@ import org.bolabaden.outrider.report.overview.StartingContainerDiagnostics;
 import org.bolabaden.outrider.report.stages.Findings;
 import org.bolabaden.outrider.sidecar.CheckFilter;
 import org.bolabaden.outrider.sidecar.Feature;
+import org.bolabaden.outrider.sidecar.FilteredChecks;
 import org.bolabaden.outrider.support.events.Cause;
 
 /** Spares checks that tell nothing new: those of discovered containers, and those that other nodes make. */
 @Singleton
 public final class ContainerChecksFeature implements Feature, CheckFilter {
+    private final TraefikReachabilityMonitor reachability;
     private final RedundantCheckFilter checkFilter;
     private final RunningConfiguration configuration;
-    private final RoutingDecisionLoop discoveryLoop;
+    private final CurrentRouting currentRouting;
     private final ReducedCheckFrequencyPolicy pacing;
     private boolean inUse;
 
     ContainerChecksFeature(
+            TraefikReachabilityMonitor reachability,
             RunningConfiguration configuration,
-            RoutingDecisionLoop discoveryLoop,
+            CurrentRouting currentRouting,
             HealthCheckDeduplicator sharing,
-            RedundantCheckFilter checkFilter) {
+            RedundantCheckFilter checkFilter,
+            FilteredChecks checks) {
+        this.reachability = reachability;
         this.checkFilter = checkFilter;
         this.configuration = configuration;
-        this.discoveryLoop = discoveryLoop;
-        this.pacing = sharing.orWhileUp(discoveryLoop.view()::minInterval);
+        this.currentRouting = currentRouting;
+        this.pacing = sharing.orWhileUp(currentRouting::minInterval);
+        checks.add(this);
     }
 
     @Produces
     @Singleton
     static RedundantCheckFilter filter(
-            RoutingDecisionLoop discovery, ProbeEngine engine, HealthTracker health, PeerReportTracker peers) {
-        return new RedundantCheckFilter(
-                discovery, () -> engine, health, () -> peers.fleet().healthyRoutes(), peers::publishSoon);
+            CurrentRouting routing,
+            TraefikReachabilityMonitor reachability,
+            RoutesReportedHealthyToPeers healthyRoutes,
+            ProbeEngine engine,
+            HealthTracker health,
+            PeerReportTracker peers) {
+        RedundantCheckFilter filter = new RedundantCheckFilter(
+                routing, reachability, engine, health, () -> peers.fleet().healthyRoutes(), checked -> {
+                    healthyRoutes.checked(checked);
+                    peers.publishSoon();
+                });
+        routing.copyChanges().onChange(filter::follow);
+        peers.onRoutesChange(filter::onReports);
+        return filter;
     }
 
     @Override
@@ -63,10 +82,10 @@ public final class ContainerChecksFeature implements Feature, CheckFilter {
 
     /** The filter stays when discovery is switched off, since checks that it has asked for may still be under way. */
     @Override
-    public Optional<CheckFilter> checkFilter(Configuration running) {
+    public boolean isNeeded(Configuration running) {
         inUse |= running.settings().discovery().isPresent()
                 || running.settings().peers().store().isPresent();
-        return inUse ? Optional.of(this) : Optional.empty();
+        return inUse;
     }
 
     @Override
@@ -83,7 +102,7 @@ public final class ContainerChecksFeature implements Feature, CheckFilter {
     @Override
     public void addTo(Findings findings) {
         starting(findings.plan()).forEach(findings::explanation);
-        findings.edges(discoveryLoop.links().reachability().rateLimiters());
+        findings.edges(reachability.rateLimiters());
     }
 
     /** Traefik has no router for a container until its health check passes, so such a copy is among the gone ones. */

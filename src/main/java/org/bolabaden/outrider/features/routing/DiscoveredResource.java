@@ -18,7 +18,7 @@ import org.bolabaden.outrider.fleet.discovery.DiscoveredApplication;
 import org.bolabaden.outrider.fleet.discovery.DiscoveryStatus;
 import org.bolabaden.outrider.fleet.discovery.RegistryLabelDrift;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughStatus;
-import org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop;
+import org.bolabaden.outrider.fleet.routing.CurrentRouting;
 import org.bolabaden.outrider.plan.LatestPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.api.json.ContainerAccessFactory;
@@ -36,26 +36,26 @@ public class DiscoveredResource {
     private final RegistryReloader reloader;
     private final LatestPlan latestPlan;
     private final OverviewStage overviewStage;
-    private final RoutingDecisionLoop discoveryLoop;
+    private final CurrentRouting currentRouting;
 
     DiscoveredResource(
             RunningConfiguration configuration,
             RegistryReloader reloader,
             LatestPlan latestPlan,
             OverviewStage overviewStage,
-            RoutingDecisionLoop discoveryLoop) {
+            CurrentRouting currentRouting) {
         this.configuration = configuration;
         this.reloader = reloader;
         this.latestPlan = latestPlan;
         this.overviewStage = overviewStage;
-        this.discoveryLoop = discoveryLoop;
+        this.currentRouting = currentRouting;
     }
 
     /** Returns the routes found in container labels, their nodes, and this node's routers that are not shared. */
     @GET
     @Path("/discovered")
     public DiscoveredRoutesJson.Discovered discovered() {
-        DiscoveryStatus status = discoveryLoop.view().status();
+        DiscoveryStatus status = currentRouting.status();
         return new DiscoveredRoutesJson.Discovered(
                 status.on(),
                 status.fault(),
@@ -63,7 +63,7 @@ public class DiscoveredResource {
                         .flatMap(service -> DiscoveredRoutesJson.route(service).stream())
                         .toList(),
                 Stream.concat(
-                                discoveryLoop.view().notReached().stream()
+                                currentRouting.notReached().stream()
                                         .map(one -> new DiscoveredRoutesJson.Home(
                                                 one.container(), one.label(), one.reason())),
                                 status.localOnly().stream()
@@ -90,7 +90,7 @@ public class DiscoveredResource {
                                 one.node().value(),
                                 one.reason()))
                         .toList(),
-                discoveryLoop.view().passthrough().stream()
+                currentRouting.passthrough().stream()
                         .map(DiscoveredResource::passthrough)
                         .toList(),
                 status.on() ? ports() : List.of());
@@ -134,16 +134,14 @@ public class DiscoveredResource {
 
     private List<DiscoveredRoutesJson.Application> applications() {
         NodeName self = configuration.services().nameOf(configuration.settings().node());
-        return discoveryLoop.view().own().stream()
+        return currentRouting.own().stream()
                 .flatMap(own -> DiscoveredApplication.of(own, self, configuration.services()).stream())
                 .map(one -> new DiscoveredRoutesJson.Application(one.name(), one.routers(), one.services()))
                 .toList();
     }
 
     private List<DiscoveredRoutesJson.Written> written() {
-        return RegistryLabelDrift.of(
-                        reloader.running().registry(), discoveryLoop.view().reported())
-                .stream()
+        return RegistryLabelDrift.of(reloader.running().registry(), currentRouting.reported()).stream()
                 .map(one -> new DiscoveredRoutesJson.Written(one.name(), names(one.nodes()), names(one.labelled())))
                 .toList();
     }

@@ -13,7 +13,7 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.features.traefik.TraefikDrainProgress;
 import org.bolabaden.outrider.fleet.peers.Peer;
 import org.bolabaden.outrider.fleet.peers.PeerReportTracker;
-import org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop;
+import org.bolabaden.outrider.fleet.routing.CurrentRouting;
 import org.bolabaden.outrider.health.drain.DrainManager;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
@@ -24,7 +24,7 @@ import org.bolabaden.outrider.operate.DrainFollower;
 record FleetDrains(
         SiteDrain sites,
         DrainManager drainManager,
-        RoutingDecisionLoop discoveryLoop,
+        CurrentRouting currentRouting,
         PeerReportTracker peerTracker,
         TraefikDrainProgress traefikSessions,
         RunningConfiguration configuration)
@@ -41,7 +41,7 @@ record FleetDrains(
 
     @Override
     public Set<BackendId> healthyCopies() {
-        return discoveryLoop.routing().planned().passthroughCopies().entrySet().stream()
+        return currentRouting.decision().planned().passthroughCopies().entrySet().stream()
                 .filter(copy -> copy.getValue().status() == BackendVerdict.Status.UP)
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
@@ -54,8 +54,7 @@ record FleetDrains(
 
     @Override
     public void addSessions(Map<BackendId, BackendSessionCounter.Busy> all) {
-        discoveryLoop
-                .view()
+        currentRouting
                 .drainedServing()
                 .forEach((backend, serving) -> all.put(backend, new BackendSessionCounter.Busy(0, serving)));
         // Only its owner knows whether another node's container still gets clients, and says so in its report.
@@ -67,7 +66,7 @@ record FleetDrains(
                         .isPresent())
                 .forEach(backend -> all.putIfAbsent(backend, new BackendSessionCounter.Busy(0, false)));
         // The connections of a passthrough copy are counted below, by its own node.
-        discoveryLoop.routing().planned().passthroughCopies().forEach((backend, copy) -> {
+        currentRouting.decision().planned().passthroughCopies().forEach((backend, copy) -> {
             if (copy.drained()) {
                 all.put(backend, new BackendSessionCounter.Busy(0, copy.inUse()));
             }

@@ -20,8 +20,8 @@ import org.bolabaden.outrider.fleet.peers.Peer;
 import org.bolabaden.outrider.fleet.peers.PeerReportTracker;
 import org.bolabaden.outrider.fleet.peers.Peers;
 import org.bolabaden.outrider.fleet.routing.ContainerNamesByService;
+import org.bolabaden.outrider.fleet.routing.CurrentRouting;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
-import org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop;
 import org.bolabaden.outrider.health.drain.DrainId;
 import org.bolabaden.outrider.health.drain.DrainTargetParser;
 import org.bolabaden.outrider.health.drain.RemainingSessions;
@@ -38,7 +38,7 @@ import org.bolabaden.outrider.support.observe.PrintableText;
 record FleetServiceDetails(
         RunningConfiguration configuration,
         LatestPlan latestPlan,
-        RoutingDecisionLoop discoveryLoop,
+        CurrentRouting currentRouting,
         PeerReportTracker peerTracker,
         FrontDoorStage frontDoor,
         MaintenanceBypassRemedy maintenance)
@@ -49,7 +49,7 @@ record FleetServiceDetails(
     @Override
     public Function<Backend, OfOwner> owners() {
         Peers peers = peerTracker.fleet();
-        ContainerNamesByService own = discoveryLoop.view().serviceContainers();
+        ContainerNamesByService own = currentRouting.serviceContainers();
         return backend -> {
             Optional<NodeReport> report = peers.of(backend.node()).flatMap(Peer::lastReport);
             ContainerNamesByService runs = backend.local()
@@ -98,7 +98,7 @@ record FleetServiceDetails(
 
     @Override
     public Optional<ServiceName> taker(String requested) {
-        return discoveryLoop.view().destination(requested).map(taker -> switch (taker) {
+        return currentRouting.destination(requested).map(taker -> switch (taker) {
             case RequestDestination.OfService service -> service.name();
             case RequestDestination.OtherRouter router -> throw notServed(requested, router);
         });

@@ -27,12 +27,12 @@ public class GoneResource {
     private static final int MAX_NAMED = 10;
     private static final int MAX_NAME = 253;
 
-    private final RoutingDecisionLoop discoveryLoop;
+    private final RoutingDecisionLoop routingLoop;
     private final OperatorCommandExecutor operator;
     private final WriteAccess writeAccess;
 
-    GoneResource(RoutingDecisionLoop discoveryLoop, OperatorCommandExecutor operator, WriteAccess writeAccess) {
-        this.discoveryLoop = discoveryLoop;
+    GoneResource(RoutingDecisionLoop routingLoop, OperatorCommandExecutor operator, WriteAccess writeAccess) {
+        this.routingLoop = routingLoop;
         this.operator = operator;
         this.writeAccess = writeAccess;
     }
@@ -46,10 +46,10 @@ public class GoneResource {
     @APIResponse(responseCode = "404", description = "No stopped container or dead node has that name")
     public void forget(@Context HttpServerRequest request, @PathParam("name") String name) {
         writeAccess.require(request);
-        if (!discoveryLoop.forget(name)) {
+        if (!routingLoop.forget(name)) {
             throw new NotFoundException("'" + PrintableText.line(name, MAX_NAME)
                     + "' cannot be forgotten, because no stopped container or dead node has that name; these can be forgotten: "
-                    + listed(discoveryLoop.routing().planned().gone()));
+                    + listed(routingLoop.view().decision().planned().gone()));
         }
         operator.awaitNewPlan();
     }

@@ -7,7 +7,7 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.features.traefik.TraefikDrainProgress;
-import org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop;
+import org.bolabaden.outrider.fleet.routing.CurrentRouting;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -15,7 +15,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
 /** What the operator is told of a service that is closed for maintenance. */
 @Singleton
 record MaintenanceBypassRemedy(
-        HealthTracker healthTracker, RoutingDecisionLoop discoveryLoop, TraefikDrainProgress traefikSessions) {
+        HealthTracker healthTracker, CurrentRouting currentRouting, TraefikDrainProgress traefikSessions) {
 
     /**
      * Returns how the operator reaches the application past the proxies. Only its own node knows a container's address.
@@ -54,7 +54,7 @@ record MaintenanceBypassRemedy(
     /** Returns true if that node's proxy can reach the application without another node's Traefik. */
     boolean isReachedBy(Service service, NodeName node) {
         return service.route().isEmpty()
-                || Stream.ofNullable(discoveryLoop.view().reported().get(node))
+                || Stream.ofNullable(currentRouting.reported().get(node))
                         .flatMap(routes -> routes.localOnly().stream())
                         .anyMatch(router ->
                                 router.host().equals(service.route().get().host()))

@@ -21,8 +21,7 @@ import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.PeerReportTracker;
 import org.bolabaden.outrider.fleet.routing.ContainerNamesByService;
-import org.bolabaden.outrider.fleet.routing.CurrentRoutingQueries;
-import org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop;
+import org.bolabaden.outrider.fleet.routing.CurrentRouting;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainImpact;
 import org.bolabaden.outrider.health.drain.DrainManager;
@@ -41,7 +40,7 @@ import org.bolabaden.outrider.operate.DrainFollower;
 record SiteDrain(
         RunningConfiguration configuration,
         DrainManager drainManager,
-        RoutingDecisionLoop discoveryLoop,
+        CurrentRouting currentRouting,
         PeerReportTracker peerTracker) {
     /** Returns how the site that the target names is closed; empty if it is none for which Outrider writes a proxy's file. */
     Optional<DrainFollower.SiteClosing> of(DrainTarget target, Consumer<String> warnings) {
@@ -107,11 +106,11 @@ record SiteDrain(
                 .forEach(other -> warnings.accept(other
                         + " leads to the same container, and stays open;"
                         + " drain it too to keep all clients out"));
-        discoveryLoop.routing().planned().passthrough().stream()
+        currentRouting.decision().planned().passthrough().stream()
                 .filter(passthrough -> hosts.stream().anyMatch(passthrough::isCalled))
                 .forEach(passthrough -> warnings.accept("the TCP router of "
                         + passthrough.service().name() + " stays open; stop its container to close it"));
-        if (discoveryLoop.routing().hasBridgedTraefik()
+        if (currentRouting.decision().hasBridgedTraefik()
                 && closing.stream()
                         .flatMap(service -> service.backends().stream())
                         .map(Backend::id)
@@ -166,7 +165,7 @@ record SiteDrain(
 
     /** Returns the services that share a container with that one, or a service in an owner's Traefik. */
     private List<Service> ofSameContainer(Service service) {
-        CurrentRoutingQueries view = discoveryLoop.view();
+        CurrentRouting view = currentRouting;
         Set<String> rules = new HashSet<>();
         Stream.concat(view.own().stream(), view.reported().values().stream()).forEach(node -> {
             Set<String> behind = node.routes().stream()

@@ -17,10 +17,11 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop;
+import org.bolabaden.outrider.fleet.routing.CurrentRouting;
 import org.bolabaden.outrider.fleet.traefik.RouterHttpStatusCounts;
 import org.bolabaden.outrider.fleet.traefik.TraefikMetricKey;
 import org.bolabaden.outrider.fleet.traefik.TraefikMetricsExporter;
+import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.NestedServiceServerFinder;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
@@ -32,8 +33,9 @@ import org.bolabaden.outrider.support.names.Endpoint;
 /** What this node's Traefik has of the containers behind a service with labels. */
 @Singleton
 public record LocalCopies(
+        TraefikPoller poller,
         RequestCounter requestCounter,
-        RoutingDecisionLoop discoveryLoop,
+        CurrentRouting currentRouting,
         TraefikMetricsExporter traefikMetrics,
         RunningConfiguration configuration,
         TraefikDrainProgress traefikSessions) {
@@ -56,7 +58,7 @@ public record LocalCopies(
     }
 
     private Stream<Router> routers(ServiceName name) {
-        return discoveryLoop.poller().running().stream()
+        return poller.running().stream()
                 .flatMap(traefik -> configuration.services().service(name).flatMap(Service::route).stream()
                         .flatMap(route -> traefikSessions.routersOf(route, traefik)));
     }
@@ -69,9 +71,7 @@ public record LocalCopies(
 
     /** Returns the pace that the service's rate limits pass; empty if it has none. */
     public Optional<ReleasePace> pace(ServiceName name) {
-        return discoveryLoop
-                .poller()
-                .running()
+        return poller.running()
                 .map(RouterChainResolver::new)
                 .flatMap(chains -> RateLimitPaces.of(routers(name).flatMap(router -> middlewares(chains, router))));
     }
@@ -84,11 +84,7 @@ public record LocalCopies(
 
     /** Returns the names of the entry points at which all nodes serve the sites. */
     public List<String> entryPoints() {
-        return discoveryLoop
-                .view()
-                .ownHop()
-                .map(own -> own.hops().ownEntryPoints())
-                .orElse(List.of());
+        return currentRouting.ownHop().map(own -> own.hops().ownEntryPoints()).orElse(List.of());
     }
 
     /** Returns the auth servers of each host that this node judges clients for, as {@code HOST:PORT}. */
@@ -96,7 +92,7 @@ public record LocalCopies(
         Map<String, Set<String>> servers = new TreeMap<>();
         BiConsumer<String, URI> add = (host, url) -> servers.computeIfAbsent(host, _ -> new TreeSet<>())
                 .add(Endpoint.of(url).toString());
-        discoveryLoop.poller().running().ifPresent(traefik -> {
+        poller.running().ifPresent(traefik -> {
             RouterChainResolver chains = new RouterChainResolver(traefik);
             for (Router router : traefik.http().routers().values()) {
                 middlewares(chains, router)
@@ -136,7 +132,7 @@ public record LocalCopies(
         Set<String> labelled = routers(name).map(Router::shortName).collect(Collectors.toSet());
         Predicate<TraefikMetricKey> own = series -> series.router().isEmpty()
                 ? behind.contains(series.service())
-                : discoveryLoop.poller().running().stream()
+                : poller.running().stream()
                         .flatMap(traefik ->
                                 Stream.ofNullable(traefik.http().routers().get(series.router())))
                         .anyMatch(router -> labelled.contains(router.shortName()));

@@ -20,7 +20,7 @@ import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRoute;
-import org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop;
+import org.bolabaden.outrider.fleet.routing.CurrentRouting;
 import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.fleet.traefik.TraefikMetricsExporter;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
@@ -55,13 +55,13 @@ import org.jboss.logging.Logger;
 public final class TraefikDrainProgress {
     private static final Logger LOG = Logger.getLogger(TraefikDrainProgress.class);
 
+    private final TraefikPoller poller;
     private final RunningConfiguration configuration;
 
     private final DrainManager drainManager;
     private final LatestPlan latestPlan;
-    private final RoutingDecisionLoop discoveryLoop;
+    private final CurrentRouting currentRouting;
     private final TraefikMetricsExporter traefikMetrics;
-    private final TraefikPoller poller;
 
     /** What a connection to a backend carries. */
     private enum Carries {
@@ -83,18 +83,19 @@ public final class TraefikDrainProgress {
             Service service, Backend backend, boolean serving, Map<InetSocketAddress, Carries> addresses) {}
 
     TraefikDrainProgress(
+            TraefikPoller poller,
             RunningConfiguration configuration,
             DrainManager drainManager,
             LatestPlan latestPlan,
-            RoutingDecisionLoop discoveryLoop,
+            CurrentRouting currentRouting,
             TraefikMetricsExporter traefikMetrics) {
+        this.poller = poller;
         this.configuration = configuration;
 
         this.drainManager = drainManager;
         this.latestPlan = latestPlan;
-        this.discoveryLoop = discoveryLoop;
+        this.currentRouting = currentRouting;
         this.traefikMetrics = traefikMetrics;
-        this.poller = discoveryLoop.poller();
     }
 
     /** Returns the load of each drained backend that Traefik has a service for; none if its API has never answered. */
@@ -249,7 +250,7 @@ public final class TraefikDrainProgress {
 
     /** Describes this node's drained passthrough copies. The other nodes' connections pass this Traefik too. */
     private Stream<Drained> passedThrough(TraefikConfig traefik) {
-        return discoveryLoop.routing().planned().passthrough().stream()
+        return currentRouting.decision().planned().passthrough().stream()
                 .flatMap(name -> name.byBackend().entrySet().stream()
                         .filter(copy -> copy.getKey().local() && copy.getValue().drained())
                         .map(copy -> new Drained(name.service(), copy.getKey(), false, behind(name, traefik))));
@@ -257,7 +258,7 @@ public final class TraefikDrainProgress {
 
     private Map<InetSocketAddress, Carries> behind(PassthroughService name, TraefikConfig traefik) {
         Map<InetSocketAddress, Carries> addresses = new HashMap<>();
-        discoveryLoop.view().own().stream()
+        currentRouting.own().stream()
                 .flatMap(own -> own.passthrough().claims().stream())
                 .filter(route -> route.name().equals(name.copies().name()))
                 .forEach(route -> {
@@ -342,7 +343,7 @@ public final class TraefikDrainProgress {
     }
 
     Stream<Router> routersOf(DiscoveredRoute route, TraefikConfig traefik) {
-        return discoveryLoop.view().own().stream()
+        return currentRouting.own().stream()
                 .flatMap(routes -> routes.routes().stream())
                 .filter(own -> own.host().equals(route.host())
                         && own.path().orElse("/").equals(route.path()))

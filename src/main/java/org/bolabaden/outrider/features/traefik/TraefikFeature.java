@@ -1,22 +1,23 @@
 package org.bolabaden.outrider.features.traefik;
 
 import jakarta.enterprise.inject.Produces;
-import jakarta.inject.Provider;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.bolabaden.outrider.apply.haproxy.follow.HaproxyBackendDiscovery;
 import org.bolabaden.outrider.apply.proxyfiles.ProxyFileWriter;
-import org.bolabaden.outrider.apply.render.OutputUpdateLoop;
 import org.bolabaden.outrider.apply.traefik.LiveRouterPlanner;
 import org.bolabaden.outrider.apply.traefik.SitesProtectedByPeers;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
+import org.bolabaden.outrider.fleet.discovery.connectivity.TraefikReachabilityMonitor;
 import org.bolabaden.outrider.fleet.peers.NodeReportSection;
 import org.bolabaden.outrider.fleet.peers.PeerReportTracker;
 import org.bolabaden.outrider.fleet.peers.Peers;
-import org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop;
+import org.bolabaden.outrider.fleet.routing.CurrentRouting;
 import org.bolabaden.outrider.fleet.traefik.TraefikMetricsExporter;
+import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.health.probe.ProbeRequestCountExchange;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.report.overview.OverviewInput;
@@ -26,14 +27,13 @@ import org.bolabaden.outrider.report.traffic.traefik.TraefikRequests;
 import org.bolabaden.outrider.sidecar.Feature;
 import org.bolabaden.outrider.sidecar.StageContext;
 import org.bolabaden.outrider.support.observe.DynamicLabelMeters;
-import org.bolabaden.outrider.support.observe.ReportSection;
 import org.bolabaden.outrider.support.observe.ScrapedSeries;
 
 /** Reads the routers and the metrics of this node's Traefik, and writes the small files beside its outputs. */
 @Singleton
 public record TraefikFeature(
         ProxyFileWriter writer,
-        RoutingDecisionLoop discoveryLoop,
+        TraefikPoller poller,
         LiveRouterPlanner routerPlanner,
         TraefikMetricsExporter traefikMetrics)
         implements Feature, ProxyWatch.Watched {
@@ -45,18 +45,27 @@ public record TraefikFeature(
 
     @Produces
     @Singleton
-    static LiveRouterPlanner routers(
+    static TraefikPoller poller(
             StageContext context,
-            RoutingDecisionLoop discovery,
-            PeerReportTracker peers,
-            Provider<OutputUpdateLoop> outputs) {
-        Supplier<Peers> known = peers.known(discovery.running());
-        return LiveRouterPlanner.following(
-                discovery.poller().health(),
-                discovery::running,
+            HaproxyBackendDiscovery configured,
+            ProxyFileWriter writer,
+            TraefikReachabilityMonitor reachability) {
+        return new TraefikPoller(
+                configured::running, writer, reachability.rateLimiters().own(), context.events());
+    }
+
+    @Produces
+    @Singleton
+    static LiveRouterPlanner routers(
+            StageContext context, CurrentRouting routing, TraefikPoller poller, PeerReportTracker peers) {
+        Supplier<Peers> known = peers.known(routing.running());
+        LiveRouterPlanner routers = LiveRouterPlanner.following(
+                poller.health(),
+                routing::running,
                 () -> new SitesProtectedByPeers(known.get().protectedSites()),
-                () -> outputs.get().renderSoon(),
                 context.events());
+        poller.planBy(routers::take);
+        return routers;
     }
 
     @Produces
@@ -72,15 +81,15 @@ public record TraefikFeature(
     @Singleton
     static EdgeRequests requests(
             TraefikMetricsExporter metrics,
-            RoutingDecisionLoop discovery,
+            TraefikPoller poller,
             ProbeRequestCountExchange checks,
             HealthTracker health) {
-        return new TraefikRequests(metrics, discovery.poller(), checks, health);
+        return new TraefikRequests(metrics, poller, checks, health);
     }
 
     @Override
     public List<Stage> stages() {
-        return List.of(writer, discoveryLoop.poller(), traefikMetrics);
+        return List.of(writer, poller, traefikMetrics);
     }
 
     @Override
@@ -89,9 +98,10 @@ public record TraefikFeature(
         series.add(traefikMetrics);
     }
 
-    @Override
-    public Optional<ReportSection> reportSection() {
-        return NodeReportSection.of(report -> report.withProtectedSites(routerPlanner.protectedSites()));
+    @Produces
+    @Singleton
+    static NodeReportSection section(LiveRouterPlanner routers) {
+        return report -> report.withProtectedSites(routers.protectedSites());
     }
 
     @Override

@@ -5,32 +5,44 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.fleet.discovery.RoutesReportedHealthyToPeers;
 import org.bolabaden.outrider.fleet.peers.PeerReportTracker;
+import org.bolabaden.outrider.fleet.routing.CurrentRouting;
 import org.bolabaden.outrider.fleet.routing.DiscoveryRoutingResult;
-import org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop;
 import org.bolabaden.outrider.fleet.traefik.RouterRequestCounts;
 import org.bolabaden.outrider.fleet.traefik.TraefikMetricsExporter;
+import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.health.outliers.EdgeResponses;
 import org.bolabaden.outrider.health.outliers.SaturatedBackendAnnouncements;
 import org.bolabaden.outrider.support.observe.MemoizedResult;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
+import org.bolabaden.outrider.support.observe.Trigger;
 
 /** Gives the weights what Traefik has counted, and what the other nodes say of their copies. */
 @Singleton
 final class TraefikResponses implements EdgeResponses {
-    private final RoutingDecisionLoop discoveryLoop;
+    private final RoutesReportedHealthyToPeers healthyRoutes;
+    private final TraefikPoller poller;
+    private final CurrentRouting currentRouting;
     private final PeerReportTracker peerTracker;
     private final TraefikMetricsExporter traefikMetrics;
     private final RouterRequestCounts routerCounts;
     private final MemoizedResult<Map<String, List<String>>> counted = new MemoizedResult<>();
 
     TraefikResponses(
-            RoutingDecisionLoop discoveryLoop, PeerReportTracker peerTracker, TraefikMetricsExporter traefikMetrics) {
-        this.discoveryLoop = discoveryLoop;
+            RoutesReportedHealthyToPeers healthyRoutes,
+            TraefikPoller poller,
+            CurrentRouting currentRouting,
+            PeerReportTracker peerTracker,
+            TraefikMetricsExporter traefikMetrics) {
+        this.healthyRoutes = healthyRoutes;
+        this.poller = poller;
+        this.currentRouting = currentRouting;
         this.peerTracker = peerTracker;
         this.traefikMetrics = traefikMetrics;
-        this.routerCounts = new RouterRequestCounts(traefikMetrics, discoveryLoop.poller());
+        this.routerCounts = new RouterRequestCounts(traefikMetrics, poller);
     }
 
     @Override
@@ -50,17 +62,15 @@ final class TraefikResponses implements EdgeResponses {
 
     @Override
     public Map<String, List<String>> routers() {
-        return discoveryLoop
-                .poller()
-                .running()
+        return poller.running()
                 .map(traefik -> counted.of(List.of(traefik.http()), traefik.http()::countedServices))
                 .orElse(Map.of());
     }
 
     @Override
     public Set<ServiceName> unlikeAccessControl() {
-        return discoveryLoop
-                .routing()
+        return currentRouting
+                .decision()
                 .discovered()
                 .map(DiscoveryRoutingResult::accessControlMismatches)
                 .orElse(Set.of());
@@ -69,6 +79,12 @@ final class TraefikResponses implements EdgeResponses {
     @Override
     public SaturatedBackendAnnouncements fullCopies() {
         return new SaturatedBackendAnnouncements(
-                (node, service) -> peerTracker.fleet().isFull(node, service), discoveryLoop.healthyRoutes()::full);
+                (node, service) -> peerTracker.fleet().isFull(node, service), healthyRoutes::full);
+    }
+
+    @Override
+    public void onChange(Runnable listener) {
+        Stream.<Trigger>of(traefikMetrics::onChange, poller.changes(), currentRouting)
+                .forEach(value -> value.onChange(listener));
     }
 }

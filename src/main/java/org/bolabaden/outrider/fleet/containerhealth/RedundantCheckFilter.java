@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Backend;
@@ -26,7 +27,7 @@ import org.bolabaden.outrider.fleet.discovery.connectivity.TraefikReachabilityMo
 import org.bolabaden.outrider.fleet.discovery.routes.CopyUnreadyReason;
 import org.bolabaden.outrider.fleet.discovery.routes.RouteHealthReport;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
-import org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop;
+import org.bolabaden.outrider.fleet.routing.CurrentRouting;
 import org.bolabaden.outrider.health.probe.CheckThrottlePolicy;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeListener;
@@ -50,18 +51,18 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
     // latency and flap penalty. Changes are reported without that wait.
     private static final int RESTING_INTERVALS = 5;
 
-    private final RoutingDecisionLoop discovery;
-    private final Supplier<ProbeEngine> engine;
+    private final CurrentRouting currentRouting;
+    private final ProbeEngine engine;
     private final HealthTracker health;
 
     private final Supplier<Map<NodeName, RouteHealthReport>> peers;
-    private final Runnable publisher;
+
     private final TraefikReachabilityMonitor reachability;
     private final TraefikReachabilityListener edgeListener = this::onHelloResult;
     private final UnreachableTraefikBackendTracker byEdge = new UnreachableTraefikBackendTracker();
     private final LocalContainerPortStates portStates = new LocalContainerPortStates();
     private final Map<BackendId, ContainerFailureDiagnosis> diagnoses = new ConcurrentHashMap<>();
-    private final LocalRouteHealthPublisher healthPublisher = new LocalRouteHealthPublisher(this::publish);
+    private final LocalRouteHealthPublisher healthPublisher;
     private final Set<BackendId> suspected = new HashSet<>();
 
     private final UnreadyCopyFilter unreadyFilter;
@@ -76,24 +77,24 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
     /**
      * Creates the filter, which watches no discovered container yet.
      *
-     * @param engine supplies the engine whose listener this is, from the first configuration on
      *
      * @param peers for each other node, the routes whose containers it reports as healthy
-     * @param publisher is run when the routes that this node reports as healthy have changed
+     * @param publisher takes the routes that this node reports as healthy
      */
     public RedundantCheckFilter(
-            RoutingDecisionLoop discovery,
-            Supplier<ProbeEngine> engine,
+            CurrentRouting currentRouting,
+            TraefikReachabilityMonitor reachability,
+            ProbeEngine engine,
             HealthTracker health,
             Supplier<Map<NodeName, RouteHealthReport>> peers,
-            Runnable publisher) {
-        this.discovery = discovery;
-        this.reachability = discovery.links().reachability();
+            Consumer<RouteHealthReport> publisher) {
+        this.currentRouting = currentRouting;
+        this.reachability = reachability;
         this.engine = engine;
         this.health = health;
 
         this.peers = peers;
-        this.publisher = publisher;
+        this.healthPublisher = new LocalRouteHealthPublisher(publisher);
         this.decider = new ContainerProbeDecider(reachability, portStates, health);
         this.unreadyFilter = new UnreadyCopyFilter(
                 id -> health.of(id)
@@ -113,8 +114,7 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
      */
     @Override
     public synchronized void configure(Configuration running) {
-        scheduler = new ExpeditedHealthCheckScheduler(
-                engine.get(), running.settings().healthChecks());
+        scheduler = new ExpeditedHealthCheckScheduler(engine, running.settings().healthChecks());
         reachability
                 .rateLimiters()
                 .follow(running.registry().nameOf(running.settings().node()), edgesOf(running));
@@ -133,7 +133,7 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
                 .flatMap(service -> service.backends().stream())
                 .collect(Collectors.toMap(
                         Backend::address,
-                        backend -> discovery.view().detour(backend.node()).orElse(backend.node()),
+                        backend -> currentRouting.detour(backend.node()).orElse(backend.node()),
                         (one, _) -> one));
     }
 
@@ -143,15 +143,15 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
             return;
         }
         List<DiscoveredBackend> before = copies;
-        copies = discovery.view().copies();
+        copies = currentRouting.copies();
         if (!copies.equals(before)) {
             watch(copies.stream().filter(DiscoveredBackend::hasDefaultCheck).toList(), scheduler);
         }
-        Set<ServiceName> inTurns = discovery.running().registry().services().values().stream()
+        Set<ServiceName> inTurns = currentRouting.running().registry().services().values().stream()
                 .filter(service -> service.copyPolicy().takesTurns())
                 .map(Service::name)
                 .collect(Collectors.toSet());
-        recheck(unreadyFilter.follow(copies, inTurns, discovery.routing().containerChanges(), Instant.now()));
+        recheck(unreadyFilter.follow(copies, inTurns, currentRouting.decision().containerChanges(), Instant.now()));
 
         healthPublisher.unreadyReasons(unreadyFilter.ownReasons());
     }
@@ -334,16 +334,10 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
     /** Returns why containers of this node do not serve, as far as their checks show it. Never blocks. */
     public List<SiteRequestPathFault> faults() {
         return diagnoses.values().stream()
-                .map(diagnosis ->
-                        new ContainerFailureMessages(diagnosis, discovery.view().containers()).fault())
+                .map(diagnosis -> new ContainerFailureMessages(diagnosis, currentRouting.containers()).fault())
                 .sorted(Comparator.comparing(SiteRequestPathFault::host)
                         .thenComparing(fault -> fault.service().orElse("")))
                 .toList();
-    }
-
-    private void publish(RouteHealthReport checked) {
-        discovery.healthyRoutes().checked(checked);
-        publisher.run();
     }
 
     private synchronized Duration onPort(Backend port, ProbeResult result) {

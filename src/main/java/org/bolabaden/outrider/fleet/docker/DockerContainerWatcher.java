@@ -23,6 +23,7 @@ import org.bolabaden.outrider.support.events.Fault;
 import org.bolabaden.outrider.support.events.Faults;
 import org.bolabaden.outrider.support.observe.KeyedMemoizer;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
+import org.bolabaden.outrider.support.observe.Signal;
 import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
 
 /**
@@ -39,7 +40,9 @@ public final class DockerContainerWatcher implements Stage {
     private static final Duration MAX_ITERATION = Duration.ofMinutes(10);
     private static final int REPORTED_AT = 3;
 
-    private final Runnable changed;
+    /** Fires when a container starts, ends, or is about to end. */
+    public final Signal changes = new Signal();
+
     private final Runnable eventListener;
 
     private final InstantSource clock;
@@ -79,12 +82,10 @@ public final class DockerContainerWatcher implements Stage {
     /**
      * Creates the stage, which does not ask Docker yet.
      *
-     * @param changed is run when a container starts, ends, or is about to end
      * @param eventListener is run after each event that may change Traefik's routers, and must not block
      */
-    public DockerContainerWatcher(Runnable changed, Runnable eventListener, EventSink events, InstantSource clock) {
+    public DockerContainerWatcher(Runnable eventListener, EventSink events, InstantSource clock) {
 
-        this.changed = changed;
         this.eventListener = eventListener;
         this.faults = new Faults(events);
         this.clock = clock;
@@ -305,7 +306,7 @@ public final class DockerContainerWatcher implements Stage {
                         settingKeys)
                 .with(states.with(transitions.all()).with(activity()));
         seen = Optional.of(next);
-        changed.run();
+        changes.fire();
     }
 
     @Override

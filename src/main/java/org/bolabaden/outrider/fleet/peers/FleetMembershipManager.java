@@ -31,6 +31,7 @@ import org.bolabaden.outrider.support.events.Faults;
 import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.ObservableValue;
+import org.bolabaden.outrider.support.observe.Trigger;
 
 /**
  * Keeps the {@link MemberList} and the calls of other nodes. It decides who is admitted, and whether this node itself
@@ -307,5 +308,9 @@ public final class FleetMembershipManager {
 
     private void keep() {
         inputs.disk().execute(() -> stateWriter.keep(() -> file.write(members)));
+    }
+
+    public Trigger versionChanges() {
+        return versions;
     }
 }

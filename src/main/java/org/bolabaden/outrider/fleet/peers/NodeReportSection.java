@@ -1,14 +1,7 @@
 package org.bolabaden.outrider.fleet.peers;
 
-import java.util.Optional;
-import org.bolabaden.outrider.support.observe.ReportSection;
-
-/** A feature's part of this node's {@link NodeReport}. */
+/** A feature's part of this node's {@link NodeReport}. Each bean of this type is asked. */
 @FunctionalInterface
-public interface NodeReportSection extends ReportSection {
+public interface NodeReportSection {
     NodeReport addTo(NodeReport report);
-
-    static Optional<ReportSection> of(NodeReportSection section) {
-        return Optional.of(section);
-    }
 }

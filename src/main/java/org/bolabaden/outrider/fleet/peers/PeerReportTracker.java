@@ -11,7 +11,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -24,31 +23,28 @@ import org.bolabaden.outrider.config.registry.RegistryVersion;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.ownership.NodeExposure;
 import org.bolabaden.outrider.fleet.peers.auth.PeerToken;
 import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
 import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
-import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.probe.ProbeRequestCountExchange;
 import org.bolabaden.outrider.support.events.Cause;
 import org.bolabaden.outrider.support.events.DiagnosticsProvider;
 import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.events.EventSink;
-import org.bolabaden.outrider.support.events.Faults;
 import org.bolabaden.outrider.support.files.BackgroundWriter;
 import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
-import org.bolabaden.outrider.support.names.Endpoint;
-import org.bolabaden.outrider.support.observe.DynamicLabelMeters;
 import org.bolabaden.outrider.support.observe.ObservableValue;
+import org.bolabaden.outrider.support.observe.Signal;
 import org.bolabaden.outrider.support.observe.TimerCoalescer;
+import org.bolabaden.outrider.support.observe.Topic;
+import org.bolabaden.outrider.support.observe.Trigger;
 import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 import org.bolabaden.outrider.support.tls.ReloadingTlsFiles;
 import org.bolabaden.outrider.support.tls.TlsFileReloadEvents;
 
 /**
- * Keeps the reports of the other sidecars. When their drains change, it saves the reports to disk and asks for a new
- * plan. Thread-safe. It never blocks, because the Sentinels' messages arrive on the same event loop.
+ * Keeps the reports of the other sidecars. It saves them when their drains change. Thread-safe. It never blocks, because the Sentinels' messages arrive on the same event loop.
  */
 public final class PeerReportTracker implements Stage, DiagnosticsProvider {
     private static final long ITERATION_MILLIS = 2_000;
@@ -56,29 +52,29 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider {
     private static final int ITERATIONS_PER_ADDRESS_READ = 15;
 
     private final Vertx vertx;
-    private final Inputs inputs;
-    private final Listeners listeners;
+    private final OfferedRegistry offered;
     private final EventSink events;
     private final InstantSource clock;
     private final PeerToken token = new PeerToken();
     private final ProbeRequestCountExchange probeCounts = new ProbeRequestCountExchange();
     private final PeerReportCollector collector;
-    private final PeerStoreSync store;
     private final PeerReportsFile file;
     private final Map<NodeName, NodeReport> remembered;
     private final Map<NodeName, Optional<NodeExposure>> savedExposures = new HashMap<>();
+    private final Signal members = new Signal();
+    final Topic<Change> changes = new Topic<>();
+    final Signal ownReport = new Signal();
+    final Signal ticks = new Signal();
     private final Object changing = new Object();
     private volatile Peers peers = Peers.NONE;
     private final ObservableValue<LatestPeerReports> latestReports = new ObservableValue<>(Peers.NONE.latestReports());
-    private final Map<NodeName, Faults> disagreements = new ConcurrentHashMap<>();
     private final BackgroundWriter reportsWriter = new BackgroundWriter("peers-file");
     private final BackgroundWriter membersWriter = new BackgroundWriter("members-file");
     private final FleetMembershipManager membership;
     private final AtomicLong iterations = new AtomicLong();
     private volatile Optional<NodeSettings> settings = Optional.empty();
-    // The iterations in a row in which this node was removed and had no router to another node. Traefik needs a moment
-    // to
-    // load its files.
+    // The iterations in a row in which this node was removed and had no router to another node. Traefik needs a
+    // moment to load its files.
     private final AtomicLong iterationsWithdrawn = new AtomicLong();
     private final FailureReportingStateWriter stateWriter;
     private volatile Optional<Long> timer = Optional.empty();
@@ -86,53 +82,23 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider {
     // The peers as the other stages know them. Guarded by changing.
     private Peers told = Peers.NONE;
 
-    /**
-     * What the stage reads of the other stages. None is called while the stages are being made.
-     *
-     * @param own supplies this node's present report
-     * @param drains supplies all drains in force, from this node or another; it must be quick
-     * @param version supplies the registry version that this node offers
-     * @param deduplicator assigns the checks to nodes, if the fleet has a store
-     * @param primaries gives the address of a service's offered primary; for an empty name, that of the only service
-     *     with a primary
-     */
-    public record Inputs(
-            Supplier<NodeReport> own,
-            Supplier<Configuration> running,
-            Supplier<Drains> drains,
-            Supplier<Optional<RegistryVersion>> version,
-            Supplier<HealthCheckDeduplicator> deduplicator,
-            Function<Optional<ServiceName>, Optional<Endpoint>> primaries) {}
+    /** The version of the registry that this node offers its peers. */
+    @FunctionalInterface
+    public interface OfferedRegistry {
+        Optional<RegistryVersion> version();
+    }
 
-    /**
-     * Who is told of changes in the peers' reports. None is called before the stage has started, and only the last may
-     * block.
-     *
-     * @param planner is run when the peers' drains change
-     * @param routing is run when the peers, or the routes that they share, change
-     * @param certificates is run when a peer's certificates change, or a peer begins or stops answering
-     * @param outputs is run when the sites that a peer protects change
-     * @param registry is run every few seconds, since what the peers have told may end a hold
-     */
-    public record Listeners(
-            Runnable planner, Runnable routing, Runnable certificates, Runnable outputs, Runnable registry) {}
+    record Change(Peers before, Peers after, boolean isNews) {}
 
     /** Creates the stage with the peers' saved reports. It asks no peer yet. */
     public PeerReportTracker(
-            Vertx vertx,
-            NodeSettings first,
-            Inputs inputs,
-            Listeners listeners,
-            EventSink events,
-            InstantSource clock) {
+            Vertx vertx, NodeSettings first, OfferedRegistry offered, EventSink events, InstantSource clock) {
         Path stateDirectory = first.stateDir();
         this.vertx = vertx;
-        this.inputs = inputs;
-        this.listeners = listeners;
+        this.offered = offered;
         this.events = events;
         this.clock = clock;
         this.collector = new PeerReportCollector(vertx, token, this);
-        this.store = new PeerStoreSync(vertx, inputs, events, clock, this::change);
         this.file = PeerReportsFile.in(stateDirectory);
         this.stateWriter = new FailureReportingStateWriter(
                 events, "after a restart, the drains of unreachable peers would not be known");
@@ -144,11 +110,13 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider {
                         this::fleet,
                         () -> LocalInterfaceAddresses.read().reachable(),
                         membersWriter::submit,
-                        this::onMembersChanged),
+                        members::fire),
                 events,
                 clock);
         membership.everAnswered().forEach(peer -> savedExposures.put(peer, Optional.empty()));
         remembered.forEach((peer, report) -> savedExposures.put(peer, report.exposure()));
+        part(now -> List.of(now.made(), now.revoked(), now.copies(), now.exposures(), now.protectedSites()))
+                .onChange(this::keep);
     }
 
     private Map<NodeName, NodeReport> read() {
@@ -158,13 +126,6 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider {
             events.emit(Event.warn("state_unreadable")
                     .reason(unreadable.getMessage() + "; until the peers answer, their drains are not applied"));
             return Map.of();
-        }
-    }
-
-    private void onMembersChanged() {
-        // The first member list is an input of the routing, which does not exist yet.
-        if (started) {
-            listeners.routing().run();
         }
     }
 
@@ -192,8 +153,7 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider {
         membership.tidy();
 
         iterationsWithdrawn.set(membership.isRemoved() && !passesOn() ? iterationsWithdrawn.get() + 1 : 0);
-        listeners.registry().run();
-        compare(peers);
+        ticks.fire();
     }
 
     private boolean passesOn() {
@@ -218,7 +178,7 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider {
 
     /** Returns what this node says of itself in each request to a peer. */
     String senderHeader() {
-        return membership.header(started ? inputs.version().get() : Optional.empty(), iterationsWithdrawn.get() > 1);
+        return membership.header(started ? offered.version() : Optional.empty(), iterationsWithdrawn.get() > 1);
     }
 
     /**
@@ -258,8 +218,6 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider {
                 || running.settings().peers().store().isPresent()) {
             keepIterating();
         }
-        store.follow(
-                running, PeerList.of(running.settings(), running.registry()).keySet());
     }
 
     /** Asks the peers for their reports. Until the stage has started, those reach only {@link #latestReports}. */
@@ -291,26 +249,7 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider {
 
     /** Publishes this node's report in the store soon, because it has changed. */
     public void publishSoon() {
-        store.publishSoon();
-    }
-
-    private void compare(Peers now) {
-        disagreements.forEach((node, faults) -> {
-            if (now.of(node).isEmpty()) {
-                faults.clear();
-            }
-        });
-        if (!now.all().isEmpty()) {
-            PeerDisagreements finder = new PeerDisagreements(
-                    inputs.own().get(),
-                    inputs.running().get().registry().backends(),
-                    inputs.deduplicator().get().assignment(),
-                    inputs.version().get().isPresent());
-            now.all()
-                    .forEach(peer -> disagreements
-                            .computeIfAbsent(peer.node(), _ -> new Faults(events, clock))
-                            .set(finder.with(peer)));
-        }
+        ownReport.fire();
     }
 
     /**
@@ -350,7 +289,7 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider {
         TlsFileReloadEvents.of("peers", result).ifPresent(events::emit);
     }
 
-    private void change(UnaryOperator<Peers> step) {
+    void change(UnaryOperator<Peers> step) {
         synchronized (changing) {
             Peers after = step.apply(peers).withoutLostRelays(clock.instant());
             peers = after;
@@ -371,39 +310,39 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider {
                             && !before.of(peer.node()).map(Peer::heard).equals(Optional.of(peer.heard())))
                     .forEach(peer -> peer.lastReport().ifPresent(report -> membership.answered(peer.node(), report)));
             collector.pollRelays(after.relays());
-            PeerEvents.between(before, after, inputs.drains().get(), clock.instant())
-                    .forEach(events::emit);
-            store.changed(before, after);
-            if (!same) {
-                tellFollowers(before, after);
-            }
+            changes.publish(new Change(before, after, !same));
         }
     }
 
-    private void tellFollowers(Peers before, Peers after) {
-        if (!before.made().equals(after.made())
-                || !before.revoked().equals(after.revoked())
-                || !before.copies().equals(after.copies())) {
-            keep();
-            listeners.planner().run();
-            listeners.routing().run();
-        }
-        if (!before.exposures().equals(after.exposures())) {
-            keep();
-            listeners.routing().run();
-        }
-        if (!before.protectedSites().equals(after.protectedSites())) {
-            keep();
-            listeners.outputs().run();
-        }
-        if (!before.routesByNode().equals(after.routesByNode())
-                || !PeerLiveness.of(before).equals(PeerLiveness.of(after))
-                || !before.healthyRoutes().equals(after.healthyRoutes())) {
-            listeners.routing().run();
-        }
-        if (!PeerSecretsFetcher.of(before).equals(PeerSecretsFetcher.of(after))) {
-            listeners.certificates().run();
-        }
+    /** Returns the trigger of one part of the peers' reports. It is silent until this stage has started. */
+    public Trigger part(Function<Peers, ?> part) {
+        return listener -> changes.subscribe(change -> {
+            if (change.isNews && !part.apply(change.before).equals(part.apply(change.after))) {
+                listener.run();
+            }
+        });
+    }
+
+    public Trigger drains() {
+        return part(now -> List.of(now.made(), now.revoked(), now.copies()));
+    }
+
+    /** Fires when the peers, their drains, or the routes that they share have changed. */
+    public void onRoutesChange(Runnable listener) {
+        members.onChange(listener);
+        drains().onChange(listener);
+        part(now -> List.of(now.exposures(), now.routesByNode(), PeerLiveness.of(now), now.healthyRoutes()))
+                .onChange(listener);
+    }
+
+    /** Fires when anything that the routing reads has changed. */
+    public Trigger reports() {
+        return latestReports;
+    }
+
+    /** Fires every few seconds on a node that has to do with others. Its listeners may block. */
+    public Trigger ticks() {
+        return ticks;
     }
 
     private void keep() {
@@ -420,18 +359,11 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider {
         return token;
     }
 
-    /** Registers the meters of the peers and of their store. */
-    public void register(DynamicLabelMeters meters, Supplier<String> registry, HealthCheckDeduplicator deduplicator) {
-        new PeerMetrics(this::fleet, registry, disagreements, store::isTrusted, deduplicator::observed)
-                .register(meters);
-    }
-
     @Override
     public void close() {
         reportsWriter.close();
         membersWriter.close();
         timer.ifPresent(vertx::cancelTimer);
         collector.close();
-        store.close();
     }
 }

@@ -46,7 +46,7 @@ public final class PeerSecretsFetcher implements PeerCertificateSource, Replicat
     }
 
     /** Returns each peer's report of its certificates, and whether the peer answers. */
-    static List<PeerCertificateStatus> of(Peers peers) {
+    public static List<PeerCertificateStatus> of(Peers peers) {
         return peers.all().stream()
                 .map(peer -> new PeerCertificateStatus(
                         peer.node(),

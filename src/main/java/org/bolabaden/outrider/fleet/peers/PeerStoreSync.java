@@ -30,7 +30,7 @@ final class PeerStoreSync implements PeerStoreClient.Listener, AutoCloseable {
     private static final long SOON_MILLIS = 50;
 
     private final Vertx vertx;
-    private final PeerReportTracker.Inputs inputs;
+    private final OwnReportExchange.Inputs inputs;
     private final Faults faults;
     private final InstantSource clock;
     private final Consumer<UnaryOperator<Peers>> change;
@@ -49,7 +49,7 @@ final class PeerStoreSync implements PeerStoreClient.Listener, AutoCloseable {
      */
     PeerStoreSync(
             Vertx vertx,
-            PeerReportTracker.Inputs inputs,
+            OwnReportExchange.Inputs inputs,
             EventSink events,
             InstantSource clock,
             Consumer<UnaryOperator<Peers>> change) {
@@ -111,7 +111,7 @@ final class PeerStoreSync implements PeerStoreClient.Listener, AutoCloseable {
         synchronized (this) {
             open = store;
         }
-        HealthCheckDeduplicator deduplicator = inputs.deduplicator().get();
+        HealthCheckDeduplicator deduplicator = inputs.deduplicator();
         if (open != null && deduplicator.isChecking()) {
             open.client().publish(deduplicator.forStore(inputs.own().get()));
         }
@@ -124,11 +124,11 @@ final class PeerStoreSync implements PeerStoreClient.Listener, AutoCloseable {
         if (!before.alive().equals(after.alive())) {
             share();
         }
-        inputs.deduplicator().get().onPeersChanged(before, after);
+        inputs.deduplicator().onPeersChanged(before, after);
     }
 
     private void share() {
-        inputs.deduplicator().get().share(peers, trusted);
+        inputs.deduplicator().share(peers, trusted);
     }
 
     @Override

@@ -28,13 +28,14 @@ final class BootConfirmation {
     /** Returns at once, and does nothing unless the saved holders wait for the peers. */
     void begin(StoredHolders saved, RoutingDecisionLoop.Inputs inputs) {
         if (saved.waits() && !saved.holders().isEmpty()) {
-            inputs.askPeers().run();
             Configuration configured = inputs.configured().get();
+            inputs.peers().ask(configured);
             DockerFilter.of(configured.settings())
                     .ifPresent(filter -> Thread.ofPlatform()
                             .name("boot-confirmation")
                             .daemon()
-                            .start(() -> confirm(saved, ConfiguredNodes.of(configured), inputs.peers(), filter)));
+                            .start(() -> confirm(
+                                    saved, ConfiguredNodes.of(configured), inputs.peers()::latestReports, filter)));
         }
     }
 

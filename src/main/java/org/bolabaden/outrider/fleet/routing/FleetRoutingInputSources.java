@@ -19,7 +19,6 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.fleet.discovery.TraefikPollResult;
-import org.bolabaden.outrider.fleet.discovery.connectivity.TraefikReachabilityMonitor;
 import org.bolabaden.outrider.fleet.discovery.hops.AcmeChallengeRelay;
 import org.bolabaden.outrider.fleet.discovery.hops.AcmeChallengeRelayStatus;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeCaCertificates;
@@ -33,6 +32,7 @@ import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.holders.StoredHolders;
 import org.bolabaden.outrider.fleet.holders.TurnEligibility;
+import org.bolabaden.outrider.fleet.peers.PeerLiveness;
 import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.fleet.traefik.TraefikApi;
@@ -81,7 +81,7 @@ final class FleetRoutingInputSources implements AutoCloseable {
             Consumer<ContainerConditions> updates,
             EventSink events,
             InstantSource clock) {
-        Path stateDirectory = inputs.stateDirectory();
+        Path stateDirectory = inputs.configured().get().settings().stateDir();
         this.inputs = inputs;
         this.clock = clock;
         this.relay = new AcmeChallengeRelay(inputs.clients());
@@ -98,7 +98,7 @@ final class FleetRoutingInputSources implements AutoCloseable {
                 stateDirectory,
                 new PeerConnectivityMonitor.Restored(
                         saved.links(inputs.configured().get()), saved.owners().dead(), fromOutput.hopKey()),
-                new TraefikReachabilityMonitor(inputs.engine()),
+                inputs.reachability(),
                 changed,
                 events,
                 clock);
@@ -109,21 +109,13 @@ final class FleetRoutingInputSources implements AutoCloseable {
                 changed,
                 events);
         this.drained = new ContainerDrainVerifier(() -> routing.get().running().registry(), inputs.drains());
-        this.poller = new TraefikPoller(
-                inputs.configured(),
-                inputs.routers(),
-                inputs.snapshots(),
-                new Readings(changed),
-                links.reachability().rateLimiters().own(),
-                events);
-        this.docker = new DockerContainerWatcher(
-                () -> {
-                    updates.accept(conditions());
-                    changed.run();
-                },
-                poller::expectChange,
-                events,
-                clock);
+        this.poller = inputs.poller();
+        this.docker = inputs.docker();
+        poller.discoverBy(new Readings(changed));
+        docker.changes.onChange(() -> {
+            updates.accept(conditions());
+            changed.run();
+        });
     }
 
     private ContainerConditions conditions() {
@@ -175,7 +167,7 @@ final class FleetRoutingInputSources implements AutoCloseable {
     /** Collects the present input. It reads a file or two, and waits for no other program. */
     FleetRoutingInput input(PreviousRoutingState previous, Map<TurnEligibility.Of, TurnEligibility> checked) {
         Configuration configured = inputs.configured().get();
-        LatestPeerReports peers = inputs.peers().get();
+        LatestPeerReports peers = inputs.peers().latestReports();
         Optional<LocalPublishedServices> containers = docker.seen();
         FleetRoutingInput.OwnNode own = new FleetRoutingInput.OwnNode(
                 traefik,
@@ -229,8 +221,8 @@ final class FleetRoutingInputSources implements AutoCloseable {
         OptionalInt before = relayPort;
         keepRelay(result.challenges());
         boolean saved = passthrough.follow(result.passthrough());
-        boolean recovered =
-                recovery.endsWith(result, () -> inputs.contact().get().silent().keySet());
+        boolean recovered = recovery.endsWith(
+                result, () -> PeerLiveness.of(inputs.peers().fleet()).silent().keySet());
         if (recovered) {
             passthrough.recall(result.passthrough(), clock.instant());
         }
@@ -273,7 +265,7 @@ final class FleetRoutingInputSources implements AutoCloseable {
 
     @Override
     public void close() {
-        docker.close();
+
         links.close();
         passthrough.close();
         relay.close();

@@ -1,7 +1,6 @@
 package org.bolabaden.outrider.fleet.routing;
 
 import io.vertx.core.Vertx;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -23,39 +22,33 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.ConfigWithDiscoveredServices;
 import org.bolabaden.outrider.fleet.discovery.RoutesReportedHealthyToPeers;
+import org.bolabaden.outrider.fleet.discovery.connectivity.TraefikReachabilityMonitor;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeLivenessProbeTarget;
-import org.bolabaden.outrider.fleet.discovery.hops.PeerConnectivityMonitor;
-import org.bolabaden.outrider.fleet.discovery.hops.PeerContact;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
-import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
-import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.docker.ContainerConditions;
 import org.bolabaden.outrider.fleet.docker.DockerContainerWatcher;
 import org.bolabaden.outrider.fleet.docker.DockerFilter;
 import org.bolabaden.outrider.fleet.holders.StoredHolders;
 import org.bolabaden.outrider.fleet.holders.TurnEligibility;
-import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
+import org.bolabaden.outrider.fleet.peers.PeerLiveness;
+import org.bolabaden.outrider.fleet.peers.PeerReportTracker;
 import org.bolabaden.outrider.fleet.routing.reports.PendingLongPolls;
 import org.bolabaden.outrider.fleet.routing.saved.RoutingStateStore;
-import org.bolabaden.outrider.fleet.traefik.RouterWriter;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.health.drain.Drains;
-import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
 import org.bolabaden.outrider.support.events.Cause;
 import org.bolabaden.outrider.support.events.DiagnosticsProvider;
 import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.events.EventSink;
 import org.bolabaden.outrider.support.events.Faults;
-import org.bolabaden.outrider.support.events.SiteRequestPathFault;
-import org.bolabaden.outrider.support.observe.ObservableValue;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
+import org.bolabaden.outrider.support.observe.Signal;
 import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
 import org.bolabaden.outrider.support.observe.TimerCoalescer;
 
 /**
  * Keeps the running configuration. Its one thread collects the {@link FleetRoutingInput}, has
  * {@link FleetRoutingCalculator} decide, and hands the decision on. Other stages read it through the
- * {@link CurrentRoutingQueries}. Without {@code discovery:} in watcher.yaml, the running configuration is that of the
+ * {@link CurrentRouting}. Without {@code discovery:} in watcher.yaml, the running configuration is that of the
  * files, and this stage starts no thread.
  */
 public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
@@ -65,7 +58,7 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
     private static final Duration MAX_ITERATION = Duration.ofSeconds(60);
 
     private final Inputs inputs;
-    private final Listeners listeners;
+    private final Consumer<BackendId> checker;
     private final EventSink events;
     private final Faults faults;
     private final InstantSource clock;
@@ -73,11 +66,14 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
     private final FleetRoutingInputSources sources;
     private final PeriodicWorker worker;
     private final Object deciding = new Object();
-    private final CurrentRoutingQueries view;
-    private final PendingLongPolls waiters = new PendingLongPolls();
-    private final RoutesReportedHealthyToPeers healthyRoutes = new RoutesReportedHealthyToPeers(waiters::releaseAll);
+    private final CurrentRouting view;
 
-    private final ObservableValue<RoutingDecision> routing;
+    private final LatestRouting routing;
+
+    /** Fires on the stage's thread when the running configuration or the {@link PlannedRouting} has changed. */
+    public final Signal routed = new Signal();
+
+    private final Signal copies = new Signal();
     private final BootConfirmation boot = new BootConfirmation();
     private volatile Optional<DockerFilterUpdater> filter = Optional.empty();
     private final Set<PeriodicWorker> started = new HashSet<>();
@@ -86,46 +82,32 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
     private RoutingDecision handedOn;
 
     /**
-     * What the stage reads and uses of the other stages.
+     * What the stage reads and uses of the earlier stages.
      *
      * @param configured supplies the configuration of the user's files
-     * @param askPeers has the peers asked before the stages start
-     * @param contact supplies which peers answer
      * @param checked gives the state of a decision's copies; it is not called for the first decision
      * @param caCopyFault supplies why HAProxy's copy of {@code discovery.ca_file} cannot be written
-     * @param routers takes Outrider's own router to Traefik's API
-     * @param snapshots takes each reading of Traefik before this stage does
-     * @param engine checks the nodes' edges; it is not called before the stage has started
      * @param clients the event loop that answers public requests
      */
     public record Inputs(
             Supplier<Configuration> configured,
-            Supplier<LatestPeerReports> peers,
-            Runnable askPeers,
-            Supplier<PeerContact> contact,
+            PeerReportTracker peers,
             Supplier<Drains> drains,
             Function<RoutingDecision, Map<TurnEligibility.Of, TurnEligibility>> checked,
             Supplier<Optional<String>> caCopyFault,
-            RouterWriter routers,
-            TraefikPoller.PlannerListener snapshots,
-            Supplier<ProbeEngine> engine,
-            Path stateDirectory,
+            TraefikPoller poller,
+            DockerContainerWatcher docker,
+            TraefikReachabilityMonitor reachability,
+            RoutesReportedHealthyToPeers healthyRoutes,
+            PendingLongPolls waiters,
             Vertx clients) {}
 
-    /**
-     * Who is told of a decision, on the stage's thread. None is called before the stage has started.
-     *
-     * @param planner is run when the running configuration or the {@link PlannedRouting} has changed, and may block
-     * @param peers is run when this node's report has changed
-     * @param watch is run whenever {@link RoutingDecisionLoop#watched} may have changed
-     * @param checker has a backend checked soon
-     */
-    public record Listeners(Runnable planner, Runnable peers, Runnable watch, Consumer<BackendId> checker) {}
-
     /** Makes the first decision from what an earlier process knew. Asks neither Traefik nor Docker yet, and the peers only after a boot. */
-    public RoutingDecisionLoop(Inputs inputs, Listeners listeners, EventSink events, InstantSource clock) {
+    public RoutingDecisionLoop(
+            Inputs inputs, LatestRouting routing, Consumer<BackendId> checker, EventSink events, InstantSource clock) {
         this.inputs = inputs;
-        this.listeners = listeners;
+        this.routing = routing;
+        this.checker = checker;
         this.events = events;
         this.faults = new Faults(events);
         this.clock = clock;
@@ -136,11 +118,11 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
                 Duration.ZERO,
                 this::iterate,
                 bug -> events.emit(Event.error("discovery_fault").reason(bug.toString())));
-        this.store = new RoutingStateStore(inputs.stateDirectory(), events);
+        this.store = new RoutingStateStore(inputs.configured().get().settings().stateDir(), events);
         boot.begin(store.last().holders(), inputs);
         this.sources = new FleetRoutingInputSources(
-                inputs, store.last(), this::routing, worker::wake, this::announce, events, clock);
-        this.view = new CurrentRoutingQueries(this::routing, sources);
+                inputs, store.last(), routing::decision, worker::wake, this::announce, events, clock);
+        this.view = new CurrentRouting(routing, copies, sources);
         PreviousRoutingState previous = PreviousRoutingState.of(
                 store.last(),
                 inputs.configured().get(),
@@ -150,19 +132,10 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
         first.discovered().stream()
                 .flatMap(now -> now.events(Optional.empty(), previous))
                 .forEach(events::emit);
-        this.routing = new ObservableValue<>(
-                first, (_, next) -> next.previous().results.hasChanged());
+        routing.set(first);
         this.handedOn = first;
-    }
-
-    /** Returns the last decision. */
-    public RoutingDecision routing() {
-        return routing.get();
-    }
-
-    /** Returns the user's configuration with the discovered services. */
-    public Configuration running() {
-        return routing.get().running();
+        inputs.peers().onRoutesChange(worker::wake);
+        reads(inputs.peers().reports(), inputs.poller().changes(), routing.changes);
     }
 
     /** Decides at once, on the caller's thread, after the user's files or the drains have changed. */
@@ -177,7 +150,7 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
         worker.endRest();
     }
 
-    /** Tells this stage that a peer sent a report, or that a verdict has changed. Never blocks. */
+    /** Tells this stage that a verdict has changed. Never blocks. */
     public void wake() {
         worker.wake();
     }
@@ -202,7 +175,7 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
     private void save() {
         synchronized (store) {
             // A process that is ended during a recovery leaves no half state, so the next one recovers again.
-            routing.get()
+            routing.decision()
                     .discovered()
                     .filter(now -> !now.input().recovering())
                     .map(DiscoveryRoutingResult::saved)
@@ -219,8 +192,8 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
     public boolean forget(String name) {
         boolean gone;
         synchronized (deciding) {
-            gone = routing.get().previous().canForget(name);
-            decide(routing.get().previous().forgetting(name, clock.instant()));
+            gone = routing.decision().previous().canForget(name);
+            decide(routing.decision().previous().forgetting(name, clock.instant()));
         }
         save();
         worker.wake();
@@ -234,13 +207,13 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
 
     private RoutingDecision decide() {
         synchronized (deciding) {
-            return decide(routing.get().previous());
+            return decide(routing.decision().previous());
         }
     }
 
     private RoutingDecision decide(PreviousRoutingState previous) {
         synchronized (deciding) {
-            RoutingDecision before = routing.get();
+            RoutingDecision before = routing.decision();
             Map<TurnEligibility.Of, TurnEligibility> checked = inputs.checked().apply(before);
             RoutingDecision next = FleetRoutingCalculator.decide(sources.input(previous, checked), previous);
             next.discovered().stream()
@@ -269,7 +242,7 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
      */
     private void publish(RoutingDecision next) {
         StoredHolders holders = next.previous().holders.stored();
-        StoredHolders before = routing.get().previous().holders.stored();
+        StoredHolders before = routing.decision().previous().holders.stored();
         if (holders.equals(before) || holders.onlyAddsPlacesTo(before)) {
             routing.set(next);
             return;
@@ -283,7 +256,7 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
     private void testLinks(ConfigWithDiscoveredServices discovered) {
         sources.links.follow(
                 discovered.choices(),
-                inputs.contact().get(),
+                PeerLiveness.of(inputs.peers().fleet()),
                 NodeLivenessProbeTarget.ofPeers(
                         discovered.configured(), discovered.choices().routesByNode()));
     }
@@ -292,72 +265,34 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
         filter.ifPresent(updater -> updater.follow(before, now));
         // This comes first, so that the peers hear of a new copy and of its condition together.
         if (!now.state().equals(before.state()) || !now.containerChanges().equals(before.containerChanges())) {
-            listeners.watch().run();
+            copies.fire();
         }
         if (!Objects.equals(now.report(), before.report())) {
             NodeName self =
                     now.running().registry().nameOf(now.running().settings().node());
             if (now.report().isNewsAfter(before.report(), self)) {
-                waiters.releaseAll();
+                inputs.waiters().releaseAll();
             }
-            listeners.peers().run();
+            inputs.peers().publishSoon();
         }
         if (!now.state().equals(before.state())) {
             before.state()
                     .ifPresent(last ->
-                            now.state().ifPresent(next -> next.movedSince(last).forEach(listeners.checker())));
+                            now.state().ifPresent(next -> next.movedSince(last).forEach(checker)));
         }
         if (!Objects.equals(now.running(), before.running()) || !now.planned().equals(before.planned())) {
-            listeners.planner().run();
+            routed.fire();
         }
-    }
-
-    public PendingLongPolls waiters() {
-        return waiters;
-    }
-
-    /** Returns the reader of this node's Traefik, which is a stage of its own. */
-    public TraefikPoller poller() {
-        return sources.poller;
-    }
-
-    public DockerContainerWatcher docker() {
-        return sources.docker;
-    }
-
-    /** Returns what this node's own connections show of the other nodes. */
-    public PeerConnectivityMonitor links() {
-        return sources.links;
-    }
-
-    public RoutesReportedHealthyToPeers healthyRoutes() {
-        return healthyRoutes;
     }
 
     /** Returns what other stages read of the last decision. */
-    public CurrentRoutingQueries view() {
+    public CurrentRouting view() {
         return view;
-    }
-
-    public Optional<NodeRoutes> own() {
-        return view.own();
-    }
-
-    public List<Container> containers() {
-        return view.containers();
-    }
-
-    public List<SiteRequestPathFault> labelFaults() {
-        return view.labelFaults();
-    }
-
-    public List<DiscoveredBackend> watched() {
-        return view.watched();
     }
 
     @Override
     public List<Cause> causes(Instant now) {
-        RoutingDecision last = routing.get();
+        RoutingDecision last = routing.decision();
         return Stream.of(
                         last.discovered().stream().flatMap(details -> details.causes(now).stream()),
                         last.privateSites(),
@@ -370,9 +305,9 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
 
     @Override
     public synchronized void configure(Configuration running) {
-        sources.docker.configure(running);
+
         filter = filter.or(() -> DockerFilter.of(running.settings())
-                .map(found -> new DockerFilterUpdater(found, this::routing, boot, sources, events)));
+                .map(found -> new DockerFilterUpdater(found, routing::decision, boot, sources, events)));
         // Without discovery, only the peers' reports change a decision: they say which nodes are private.
         boolean hasPeers = !PeerList.of(running.settings(), running.registry()).isEmpty();
         ownWorkers()
@@ -383,7 +318,7 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
 
     @Override
     public Stream<ThreadHeartbeat> heartbeats() {
-        return Stream.concat(sources.docker.heartbeats(), ownWorkers().map(PeriodicWorker::heartbeat));
+        return ownWorkers().map(PeriodicWorker::heartbeat);
     }
 
     @Override
@@ -405,8 +340,8 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
     }
 
     private void announce(ContainerConditions conditions) {
-        if (healthyRoutes.containers(conditions)) {
-            listeners.peers().run();
+        if (inputs.healthyRoutes().containers(conditions)) {
+            inputs.peers().publishSoon();
         }
     }
 }

@@ -332,4 +332,9 @@ public final class TraefikMetricsExporter implements MetricsWriter.Source, Stage
     public void close() {
         worker.close();
     }
+
+    public void onChange(Runnable listener) {
+        responses.onChange(listener);
+        results.onChange(listener);
+    }
 }

@@ -24,6 +24,7 @@ import org.bolabaden.outrider.support.events.EventSink;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.bolabaden.outrider.support.observe.TimerCoalescer;
+import org.bolabaden.outrider.support.observe.Trigger;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
@@ -58,8 +59,8 @@ public final class TraefikPoller implements Stage {
     private static final Duration OVERDUE = Duration.ofSeconds(6);
 
     private final Supplier<Configuration> configuration;
-    private final PlannerListener planner;
-    private final DiscoveryListener discovery;
+    private volatile PlannerListener planner = (_, _) -> {};
+    private volatile DiscoveryListener discovery = (_, _, _, _, _) -> {};
     private final TraefikProbeRateLimiter rateLimiter;
     private final ApiHealth health;
     private final TraefikSnapshotReader reader;
@@ -120,8 +121,6 @@ public final class TraefikPoller implements Stage {
     public TraefikPoller(
             Supplier<Configuration> configured,
             RouterWriter writer,
-            PlannerListener planner,
-            DiscoveryListener discovery,
             TraefikProbeRateLimiter rateLimiter,
             EventSink events) {
         this.rateLimiter = rateLimiter;
@@ -129,8 +128,6 @@ public final class TraefikPoller implements Stage {
         this.health = new ApiHealth(events, rateLimiter::answersLate);
         this.reader = new TraefikSnapshotReader(health, writer);
         this.httpsSearch = new HttpsEntryPointSearch(writer);
-        this.planner = planner;
-        this.discovery = discovery;
         this.worker = new PeriodicWorker(
                 "traefik-poller",
                 MAX_ITERATION,
@@ -141,6 +138,14 @@ public final class TraefikPoller implements Stage {
                                 ? Event.error("discovery_fault")
                                 : Event.warn("traefik_api_failed"))
                         .reason(bug.toString())));
+    }
+
+    public void planBy(PlannerListener listener) {
+        planner = listener;
+    }
+
+    public void discoverBy(DiscoveryListener listener) {
+        discovery = listener;
     }
 
     /** Returns the rate limiter to which all requests to this node's Traefik are charged. */
@@ -365,5 +370,9 @@ public final class TraefikPoller implements Stage {
                             .orElse(self.value());
                     return URI.create("https://" + (host.indexOf(':') >= 0 ? "[" + host + "]" : host));
                 });
+    }
+
+    public Trigger changes() {
+        return reader.changes();
     }
 }

@@ -9,6 +9,7 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.observe.ObservableValue;
+import org.bolabaden.outrider.support.observe.Trigger;
 
 /**
  * Reads the user's files and Traefik's API into snapshots. While the API fails, its last response counts. Not
@@ -149,5 +150,9 @@ final class TraefikSnapshotReader {
      */
     boolean mayHaveChanged(NodeSettings settings) {
         return api().map(api -> lists.mayHaveChanged(api, settings.templates())).orElse(true);
+    }
+
+    public Trigger changes() {
+        return last;
     }
 }

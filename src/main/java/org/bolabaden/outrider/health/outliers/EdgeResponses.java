@@ -6,36 +6,27 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
+import org.bolabaden.outrider.support.observe.Trigger;
 
 /**
- * What Traefik and the other nodes know of the responses to clients. The defaults are those of a node with HAProxy alone.
+ * What Traefik and the other nodes know of the responses to clients.
  * No method blocks.
  */
-public interface EdgeResponses {
+public interface EdgeResponses extends Trigger {
     /** Returns the latest counters of Traefik's services, by their full names. */
-    default Optional<Map<String, ResponseCounts>> ofServices() {
-        return Optional.empty();
-    }
+    Optional<Map<String, ResponseCounts>> ofServices();
 
     /** Returns the latest counters of the user's routers, by their short names. */
-    default Optional<Map<String, ResponseCounts>> ofRouters() {
-        return Optional.empty();
-    }
+    Optional<Map<String, ResponseCounts>> ofRouters();
 
     /** Has those counters read soon. */
-    default void readSoon() {}
+    void readSoon();
 
     /** Returns the services under which Traefik counts the requests of each router of another provider. */
-    default Map<String, List<String>> routers() {
-        return Map.of();
-    }
+    Map<String, List<String>> routers();
 
     /** Returns the services whose copies may let in different clients. */
-    default Set<ServiceName> unlikeAccessControl() {
-        return Set.of();
-    }
+    Set<ServiceName> unlikeAccessControl();
 
-    default SaturatedBackendAnnouncements fullCopies() {
-        return new SaturatedBackendAnnouncements((_, _) -> false, _ -> {});
-    }
+    SaturatedBackendAnnouncements fullCopies();
 }

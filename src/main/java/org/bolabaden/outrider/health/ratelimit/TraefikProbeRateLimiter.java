@@ -2,7 +2,6 @@ package org.bolabaden.outrider.health.ratelimit;
 
 import java.time.Duration;
 import java.util.function.LongSupplier;
-import org.bolabaden.outrider.support.observe.ObservableValue;
 
 /**
  * The one rate limit for all that this node asks of one edge. Thread-safe, and never blocks.
@@ -40,7 +39,7 @@ public final class TraefikProbeRateLimiter {
     private static final long ROUND_TRIP_PER_PLACE = Duration.ofMillis(10).toNanos();
 
     private final LongSupplier nanoTime;
-    private final ObservableValue<Long> lateAt;
+    private long lateAt;
     private double pause;
     private long pauseSince;
     private long nextSlot;
@@ -71,7 +70,7 @@ public final class TraefikProbeRateLimiter {
         pauseSince = longAgo;
         nextSlot = longAgo;
         lastResponse = longAgo;
-        lateAt = new ObservableValue<>(longAgo);
+        lateAt = longAgo;
         lastTimeout = longAgo;
     }
 
@@ -119,9 +118,9 @@ public final class TraefikProbeRateLimiter {
         shrink(waited, now);
         if (waited >= LATE) {
             // Responses that have waited together count once, so that one stop of a proxy does not make it slow.
-            boolean separate = now - waited - lateAt.get() >= 0;
+            boolean separate = now - waited - lateAt >= 0;
             lateResponses = answersLate() ? Math.min(lateResponses + (separate ? 1 : 0), LATE_RESPONSES_UNTIL_SLOW) : 1;
-            lateAt.set(now);
+            lateAt = now;
         }
     }
 
@@ -145,7 +144,7 @@ public final class TraefikProbeRateLimiter {
 
     /** Returns true if the edge has lately answered late. A timeout there does not show that it hangs. */
     public synchronized boolean answersLate() {
-        return !unreachable && nanoTime.getAsLong() - lateAt.get() < MEMORY;
+        return !unreachable && nanoTime.getAsLong() - lateAt < MEMORY;
     }
 
     /** Returns true if the edge answers late or not at all, which explains a request that got no response. */

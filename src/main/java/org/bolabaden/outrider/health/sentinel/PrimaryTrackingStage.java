@@ -141,6 +141,7 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
     @Override
     public void start() {
         connector.start(addresses, events);
+        reads(connector::onChange);
         worker.start();
     }
 

@@ -19,6 +19,7 @@ import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.verdicts.BackendHealth.State;
 import org.bolabaden.outrider.support.observe.ObservableValue;
+import org.bolabaden.outrider.support.observe.Trigger;
 
 /**
  * Tells a busy backend from a dead one. Taking a busy backend out gives its load to the others, which turns a peak into
@@ -264,5 +265,9 @@ final class BusyBackendDetector {
             return Pace.UNKNOWN;
         }
         return (double) last.timings().firstByte() > limit ? Pace.SLOW : Pace.PROMPT;
+    }
+
+    public Trigger changes() {
+        return busy;
     }
 }

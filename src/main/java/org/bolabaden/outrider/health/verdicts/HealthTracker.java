@@ -35,6 +35,7 @@ import org.bolabaden.outrider.health.probe.ProbeListener;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.verdicts.BackendHealth.State;
 import org.bolabaden.outrider.support.observe.MemoizedResult;
+import org.bolabaden.outrider.support.observe.Trigger;
 
 /**
  * Keeps the health of every backend that the registry lists, and tells one listener of every change of a verdict.
@@ -408,5 +409,9 @@ public final class HealthTracker implements ProbeListener, Stage {
         Map<BackendId, BackendVerdict> verdicts = new HashMap<>();
         health.forEach((id, health) -> verdicts.put(id, health.verdict()));
         return verdicts;
+    }
+
+    public Trigger busyChanges() {
+        return busyDetector.changes();
     }
 }

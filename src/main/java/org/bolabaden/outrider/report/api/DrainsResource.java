@@ -18,10 +18,8 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainManager;
 import org.bolabaden.outrider.health.drain.DrainRefusedException;
@@ -56,7 +54,6 @@ public class DrainsResource {
 
     private static final String RENDER = "Answer only when the proxies' files have been written";
 
-    private final RunningConfiguration configuration;
     private final Routing routing;
     private final DrainManager drainManager;
     private final DrainFollower follower;
@@ -66,7 +63,6 @@ public class DrainsResource {
     private final WriteAccess writeAccess;
 
     DrainsResource(
-            RunningConfiguration configuration,
             Routing routing,
             DrainManager drainManager,
             DrainFollower follower,
@@ -74,7 +70,6 @@ public class DrainsResource {
             DrainsJson drainsJson,
             OperatorCommandExecutor operator,
             WriteAccess writeAccess) {
-        this.configuration = configuration;
         this.routing = routing;
         this.drainManager = drainManager;
         this.follower = follower;
@@ -131,9 +126,7 @@ public class DrainsResource {
             if (render) {
                 operator.renderDrains();
             }
-            return drainsJson
-                    .drain(drain, configuration.services().isLarge() ? Map.of() : drainedSessions.all())
-                    .warning(warnings);
+            return drainsJson.drain(drain, drainedSessions.all()).warning(warnings);
         } catch (DrainRefusedException refused) {
             throw new ClientErrorException(refused.getMessage(), Response.Status.CONFLICT, refused);
         }

@@ -14,7 +14,7 @@ import jakarta.ws.rs.core.MediaType;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
 import org.bolabaden.outrider.report.api.access.CallerResolver;
-import org.bolabaden.outrider.report.history.HistoryRecordingStage;
+import org.bolabaden.outrider.report.history.History;
 import org.bolabaden.outrider.support.events.EventJson;
 import org.bolabaden.outrider.support.events.EventLog;
 import org.bolabaden.outrider.support.events.RecordedEvent;
@@ -31,17 +31,14 @@ import org.jboss.resteasy.reactive.RestStreamElementType;
 public class EventsResource {
     private final RunningConfiguration configuration;
     private final EventLog eventLog;
-    private final HistoryRecordingStage historyStage;
+    private final History history;
     private final EventStreamLimit streamLimit;
 
     EventsResource(
-            RunningConfiguration configuration,
-            EventLog eventLog,
-            HistoryRecordingStage historyStage,
-            EventStreamLimit streamLimit) {
+            RunningConfiguration configuration, EventLog eventLog, History history, EventStreamLimit streamLimit) {
         this.configuration = configuration;
         this.eventLog = eventLog;
-        this.historyStage = historyStage;
+        this.history = history;
         this.streamLimit = streamLimit;
     }
 
@@ -60,7 +57,7 @@ public class EventsResource {
         if (limit < 1 || limit > EventLog.REMEMBERED) {
             throw new BadRequestException("limit is " + limit + ", expected 1 to " + EventLog.REMEMBERED);
         }
-        return historyStage.events(limit).stream().collect(Collectors.joining(",\n", "[", "]"));
+        return history.events(limit).stream().collect(Collectors.joining(",\n", "[", "]"));
     }
 
     /**

@@ -26,7 +26,7 @@ import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.DrainTargetParser;
 import org.bolabaden.outrider.plan.LatestPlan;
 import org.bolabaden.outrider.report.api.json.OverviewJson;
-import org.bolabaden.outrider.report.history.HistoryRecordingStage;
+import org.bolabaden.outrider.report.history.History;
 import org.bolabaden.outrider.report.history.Incident;
 import org.bolabaden.outrider.report.history.LatencyWeightSeries;
 import org.bolabaden.outrider.report.history.ObservationReport;
@@ -48,7 +48,7 @@ public class HistoryResource {
     private final SidecarStart start;
     private final LatestPlan latestPlan;
     private final LocalHaproxy localHaproxy;
-    private final HistoryRecordingStage historyStage;
+    private final History history;
     private final OverviewStage overviewStage;
 
     /** The uptimes of services and of nodes, by name. */
@@ -67,14 +67,14 @@ public class HistoryResource {
             SidecarStart start,
             LatestPlan latestPlan,
             LocalHaproxy localHaproxy,
-            HistoryRecordingStage historyStage,
+            History history,
             OverviewStage overviewStage,
             RunningConfiguration configuration) {
         this.configuration = configuration;
         this.start = start;
         this.latestPlan = latestPlan;
         this.localHaproxy = localHaproxy;
-        this.historyStage = historyStage;
+        this.history = history;
         this.overviewStage = overviewStage;
     }
 
@@ -105,9 +105,7 @@ public class HistoryResource {
         if (skip < 0) {
             throw new BadRequestException("skip is " + skip + ", expected 0 or more");
         }
-        return historyStage
-                .incidents(about.map(this::fullName), search.orElse(""), (long) skip + checked(limit))
-                .stream()
+        return history.incidents(about.map(this::fullName), search.orElse(""), (long) skip + checked(limit)).stream()
                 .skip(skip)
                 .toList();
     }
@@ -135,7 +133,7 @@ public class HistoryResource {
             return ObservationReport.of(
                     configuration.settings().haproxy().observed(),
                     observedBackends(),
-                    historyStage.observations(since.map(Instant::parse).orElse(Instant.EPOCH)),
+                    history.observations(since.map(Instant::parse).orElse(Instant.EPOCH)),
                     checked(limit));
         } catch (DateTimeException malformed) {
             throw new BadRequestException(
@@ -176,7 +174,7 @@ public class HistoryResource {
                         .flatMap(plan -> plan.servers().stream())
                         .map(server -> server.backend().id())
                         .map(id -> new ServerPoints(
-                                id.endpoint().toString(), historyStage.series().of(id)))
+                                id.endpoint().toString(), history.series().of(id)))
                         .toList());
     }
 
@@ -194,8 +192,8 @@ public class HistoryResource {
         Overview overview = overviewStage.judge().overview();
         Optional<String> name = about.map(this::fullName);
         return new Uptimes(
-                each(overview.services().keySet(), name, historyStage::ofService),
-                each(overview.nodes().keySet(), name, historyStage::ofNode));
+                each(overview.services().keySet(), name, history::ofService),
+                each(overview.nodes().keySet(), name, history::ofNode));
     }
 
     private static Map<String, Uptime> each(Set<String> names, Optional<String> only, Function<String, Uptime> uptime) {
@@ -221,7 +219,7 @@ public class HistoryResource {
                 Overview overview = overviewStage.judge().overview();
                 if (!overview.nodes().containsKey(written)
                         && !overview.services().containsKey(written)
-                        && historyStage.incidents(Optional.of(written), 1).isEmpty()) {
+                        && history.incidents(Optional.of(written), 1).isEmpty()) {
                     throw new NotFoundException(unknown.message());
                 }
                 yield written;

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import org.bolabaden.outrider.support.observe.Signal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +17,9 @@ public final class LatestOverview {
 
     private final List<Consumer<Overview>> followers = new CopyOnWriteArrayList<>();
     private volatile @Nullable Overview latest;
+
+    /** Fired by a stage that has found something without an event, to have the node judged in a moment. */
+    public final Signal outdated = new Signal();
 
     /** Returns the last overview, or empty before the first. Never blocks. */
     public Optional<Overview> get() {

@@ -19,7 +19,7 @@ import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.plan.EventMutingRules;
 import org.bolabaden.outrider.plan.LatestPlan;
-import org.bolabaden.outrider.report.history.HistoryRecordingStage;
+import org.bolabaden.outrider.report.history.History;
 import org.bolabaden.outrider.report.overview.CheckFailureClassifier;
 import org.bolabaden.outrider.report.overview.DiagnosedCauses;
 import org.bolabaden.outrider.report.overview.FailedReleaseDiagnostics;
@@ -41,7 +41,7 @@ public final class NodeStateCollector {
     private final LatestPlan latestPlan;
     private final LocalHaproxy localHaproxy;
     private final ProxyWatch proxyWatch;
-    private final HistoryRecordingStage historyStage;
+    private final History history;
     private final ConfigurationFaultCollector configurationFaults;
 
     NodeStateCollector(
@@ -51,7 +51,7 @@ public final class NodeStateCollector {
             LatestPlan latestPlan,
             LocalHaproxy localHaproxy,
             ProxyWatch proxyWatch,
-            HistoryRecordingStage historyStage,
+            History history,
             ConfigurationFaultCollector configurationFaults) {
         this.configuration = configuration;
         this.healthTracker = healthTracker;
@@ -60,7 +60,7 @@ public final class NodeStateCollector {
         this.latestPlan = latestPlan;
         this.localHaproxy = localHaproxy;
         this.proxyWatch = proxyWatch;
-        this.historyStage = historyStage;
+        this.history = history;
         this.configurationFaults = configurationFaults;
     }
 
@@ -113,7 +113,7 @@ public final class NodeStateCollector {
         Map<BackendId, Instant> since = new HashMap<>();
         found.health().forEach((backend, health) -> {
             if (health.verdict().status() == BackendVerdict.Status.DOWN) {
-                since.put(backend, historyStage.since(backend, health.verdict()));
+                since.put(backend, history.since(backend, health.verdict()));
             }
         });
         return since;

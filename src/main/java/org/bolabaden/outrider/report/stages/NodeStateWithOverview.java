@@ -12,7 +12,7 @@ import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.report.history.HistoryRecordingStage;
+import org.bolabaden.outrider.report.history.History;
 import org.bolabaden.outrider.report.history.LatencyWeightSeries;
 import org.bolabaden.outrider.report.overview.NodeState;
 import org.bolabaden.outrider.report.overview.Overview;
@@ -22,7 +22,7 @@ import org.bolabaden.outrider.support.observe.ResponseTimes;
 public record NodeStateWithOverview(NodeState state, Overview overview) {
 
     /** Returns the sample for the history. Uptime goes by the checks where a service is not verified. */
-    public HistoryRecordingStage.Sample sample(
+    public History.Sample sample(
             Function<BackendId, Optional<Integer>> responseMicros, Function<BackendId, ResponseTimes> totals) {
         Map<String, Optional<Instant>> unproven = new HashMap<>();
         state.health().forEach((backend, health) -> {
@@ -35,7 +35,7 @@ public record NodeStateWithOverview(NodeState state, Overview overview) {
         });
         Map<String, Integer> micros = new HashMap<>();
         state.plan().services().forEach((name, service) -> micros.put(name.value(), micros(service, responseMicros)));
-        return new HistoryRecordingStage.Sample(
+        return new History.Sample(
                 overview.byChecks(),
                 name -> micros.getOrDefault(name, 0),
                 unproven,

@@ -75,6 +75,7 @@ public final class OverviewStage implements Stage {
                 this::iterate,
                 bug -> events.emit(Event.warn("internal_fault").reason("verdict: " + bug)));
         events.witness(_ -> judgeSoon());
+        published.outdated.onChange(this::judgeSoon);
     }
 
     // The worker has no heartbeat, since an overview that hangs is no reason to restart the process that manages the

@@ -27,7 +27,7 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.settings.StatusPageSettings;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.report.history.HistoryRecordingStage;
+import org.bolabaden.outrider.report.history.History;
 import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.events.EventSink;
 import org.bolabaden.outrider.support.events.Fault;
@@ -46,7 +46,7 @@ public final class PublicStatusServer implements Stage {
     private static final Response NOT_FOUND = new Response(404, "text/plain", "There is no such page.\n");
 
     private final Vertx vertx;
-    private final HistoryRecordingStage history;
+    private final History history;
     private final EventSink events;
     private final Set<HttpConnection> connections = new LinkedHashSet<>();
     private final Map<String, Response> responses = new HashMap<>();
@@ -58,7 +58,7 @@ public final class PublicStatusServer implements Stage {
     private record Response(int status, String type, String body) {}
 
     /** Creates the stage, which listens once {@code status_page} is configured. */
-    public PublicStatusServer(Vertx vertx, HistoryRecordingStage history, EventSink events) {
+    public PublicStatusServer(Vertx vertx, History history, EventSink events) {
         this.vertx = vertx;
         this.history = history;
         this.events = events;

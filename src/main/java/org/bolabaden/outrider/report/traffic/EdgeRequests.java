@@ -5,18 +5,14 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.support.observe.RequestCounts;
 
-/** The requests that a proxy other than HAProxy has counted. The defaults are those of a node without one. */
+/** The requests that a proxy other than HAProxy has counted. */
 public interface EdgeRequests {
     /** Returns true if that proxy's counters can be read. */
-    default boolean isUp() {
-        return false;
-    }
+    boolean isUp();
 
     /** Has the counters read anew. Blocks. */
-    default void refresh() {}
+    void refresh();
 
     /** Returns the clients' requests of each service since the last call. Calls never overlap. */
-    default Map<ServiceName, RequestCounts> grown(Registry registry) {
-        return Map.of();
-    }
+    Map<ServiceName, RequestCounts> grown(Registry registry);
 }

@@ -2,7 +2,6 @@ package org.bolabaden.outrider.support.observe;
 
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
-import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -16,7 +15,7 @@ import org.bolabaden.outrider.support.time.Deadline;
  * threads can wake it before its pause is over.
  *
  * <p>An iteration that has nothing under way calls {@link #mayRest}. The pause is then followed by an
- * {@link IdleBackoff}, which ends when a {@link ObservableValue} input changes. A change never shortens the pause
+ * {@link IdleBackoff}, which {@link #endRest} ends. A change never shortens the pause
  * itself, so a stream of changes causes no further iterations.
  */
 public final class PeriodicWorker implements AutoCloseable {
@@ -28,8 +27,6 @@ public final class PeriodicWorker implements AutoCloseable {
          */
         Duration run() throws InterruptedException;
     }
-
-    private static final ThreadLocal<PeriodicWorker> CURRENT = new ThreadLocal<>();
 
     private final Iteration iteration;
     private final Consumer<Throwable> fault;
@@ -128,17 +125,12 @@ public final class PeriodicWorker implements AutoCloseable {
         restUntil = Deadline.after(untilDue);
     }
 
-    static Optional<PeriodicWorker> current() {
-        return Optional.ofNullable(CURRENT.get());
-    }
-
     /** Returns the heartbeat that shows whether the worker's thread is alive. */
     public ThreadHeartbeat heartbeat() {
         return heartbeat;
     }
 
     private void work() {
-        CURRENT.set(this);
         try {
             while (!closed) {
                 heartbeat.beat();

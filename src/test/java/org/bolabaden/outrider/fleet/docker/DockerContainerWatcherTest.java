@@ -42,7 +42,7 @@ class DockerContainerWatcherTest {
     void follow() throws Exception {
         docker = new StandInDocker(directory).version("1.51");
         stage = new DockerContainerWatcher(
-                () -> {}, () -> heard.add(present()), event -> events.add(name(event)), Clock.systemUTC());
+                () -> heard.add(present()), event -> events.add(name(event)), Clock.systemUTC());
         Files.writeString(directory.resolve("services.yaml"), "version: 1\n");
         Files.writeString(
                 directory.resolve("watcher.yaml"), "discovery: {docker: \"unix://" + docker.socket() + "\"}\n");

@@ -61,18 +61,14 @@ class TraefikPollerTest {
             Configuration configuration = new Configuration(settings, Registry.EMPTY, Instant.EPOCH);
             List<TraefikConfig> discovered = new CopyOnWriteArrayList<>();
             LiveRouterPlanner planner = LiveRouterPlanner.following(
-                    new ApiHealth(event -> {}),
-                    () -> configuration,
-                    () -> SitesProtectedByPeers.NONE,
-                    () -> {},
-                    event -> {});
+                    new ApiHealth(event -> {}), () -> configuration, () -> SitesProtectedByPeers.NONE, event -> {});
             try (TraefikPoller poller = new TraefikPoller(
                     () -> configuration,
                     RouterWriter.NONE,
-                    planner::take,
-                    (config, version, edge, configured, challenge) -> discovered.add(config),
                     new TraefikProbeRateLimiter(System::nanoTime),
                     event -> {})) {
+                poller.planBy(planner::take);
+                poller.discoverBy((config, _, _, _, _) -> discovered.add(config));
                 poller.start();
 
                 await().atMost(TIMEOUT)

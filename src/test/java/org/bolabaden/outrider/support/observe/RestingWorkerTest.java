@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -19,13 +20,16 @@ class RestingWorkerTest {
     private final BlockingQueue<Integer> seen = new LinkedBlockingQueue<>();
 
     private PeriodicWorker started(Duration pause, Consumer<PeriodicWorker> end) {
+        AtomicReference<PeriodicWorker> self = new AtomicReference<>();
         PeriodicWorker.Iteration iteration = () -> {
             seen.add(input.get());
-            end.accept(PeriodicWorker.current().orElseThrow());
+            end.accept(self.get());
             return pause;
         };
         PeriodicWorker worker =
                 new PeriodicWorker("resting", HOUR, pause, Duration.ZERO, iteration, _ -> {}, _ -> HOUR);
+        self.set(worker);
+        input.onChange(worker::endRest);
         worker.start();
         return worker;
     }

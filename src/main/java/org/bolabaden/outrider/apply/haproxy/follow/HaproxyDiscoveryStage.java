@@ -19,7 +19,6 @@ import org.bolabaden.outrider.support.events.DiagnosticsProvider;
 import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.events.EventSink;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
-import org.bolabaden.outrider.support.observe.TimerCoalescer;
 
 /**
  * Hands each reading of a hand-written HAProxy to the {@link HaproxyBackendDiscovery}, and its
@@ -28,6 +27,8 @@ import org.bolabaden.outrider.support.observe.TimerCoalescer;
  */
 public final class HaproxyDiscoveryStage implements Stage, DiagnosticsProvider {
     private static final Duration INTERVAL = Duration.ofMillis(250);
+    private static final Duration COSTLY = Duration.ofMillis(10);
+    private static final Duration UNTIL_WOKEN = Duration.ofMinutes(1);
 
     private final HaproxyBackendDiscovery discovery;
     private final HaproxySyncStage haproxy;
@@ -63,9 +64,11 @@ public final class HaproxyDiscoveryStage implements Stage, DiagnosticsProvider {
                 Duration.ZERO,
                 this::iterate,
                 bug -> events.emit(Event.error("haproxy_applier_fault").reason(bug.toString())));
+        haproxy.reconcileLoop().reading().readings().onChange(worker::wake);
     }
 
-    private Duration iterate() {
+    private Duration iterate() throws InterruptedException {
+        long began = System.nanoTime();
         Optional<ActualState> now = haproxy.actual();
         Map<BackendId, ServerRef> servers = haproxy.servers();
         if (!now.equals(taken) || !servers.equals(mapped)) {
@@ -76,7 +79,12 @@ public final class HaproxyDiscoveryStage implements Stage, DiagnosticsProvider {
         if (actions.report(haproxy.actions())) {
             listeners.actions().run();
         }
-        return TimerCoalescer.pause(INTERVAL);
+        // Among thousands of servers, the readings of a burst of plans share one iteration.
+        long took = System.nanoTime() - began;
+        if (took > COSTLY.toNanos()) {
+            Thread.sleep(INTERVAL);
+        }
+        return UNTIL_WOKEN;
     }
 
     private void take(ActualState actual) {

@@ -15,7 +15,6 @@ import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.events.EventSink;
 import org.bolabaden.outrider.support.events.Fault;
 import org.bolabaden.outrider.support.events.Faults;
-import org.bolabaden.outrider.support.observe.ObservableValue;
 import org.jspecify.annotations.Nullable;
 
 /** Cuts sessions in HAProxy's old workers. It reports once when they cannot be reached, and when that has ended. */
@@ -27,7 +26,7 @@ final class OldWorkerSessionCloser {
     private final Ticker ticker;
     // The time of the last reload; null if there was none since HAProxy started.
     private final AtomicReference<@Nullable Long> reloadedAt = new AtomicReference<>();
-    private final ObservableValue<Optional<UnreachableOldWorkers>> fault = new ObservableValue<>(Optional.empty());
+    private volatile Optional<UnreachableOldWorkers> fault = Optional.empty();
     private final Faults reported;
     private long worker;
     private Set<Long> oldWorkers = Set.of();
@@ -48,7 +47,7 @@ final class OldWorkerSessionCloser {
 
     /** Returns the old workers that the last search could not reach. Any thread may call it. */
     Optional<UnreachableOldWorkers> fault() {
-        return fault.get();
+        return fault;
     }
 
     /**
@@ -114,7 +113,7 @@ final class OldWorkerSessionCloser {
             troubledSince = now;
         } else if (now - troubledSince >= TIMEOUT) {
             UnreachableOldWorkers workers = UnreachableOldWorkers.of(running, failure);
-            fault.set(Optional.of(workers).filter(_ -> left));
+            fault = Optional.of(workers).filter(_ -> left);
             reported.set(Fault.of(Event.warn("old_workers_unreachable")
                     .reason(workers.obstacle() + ", so sessions in old workers stay connected to a former primary. "
                             + workers.remedy())));
@@ -123,7 +122,7 @@ final class OldWorkerSessionCloser {
 
     private void end() {
         troubled = false;
-        fault.set(Optional.empty());
+        fault = Optional.empty();
         reported.clear();
     }
 }

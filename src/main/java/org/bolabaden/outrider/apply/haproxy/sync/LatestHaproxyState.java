@@ -8,6 +8,8 @@ import org.bolabaden.outrider.apply.haproxy.desired.ServiceToHaproxyMapping;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
 import org.bolabaden.outrider.support.observe.ObservableValue;
+import org.bolabaden.outrider.support.observe.Signal;
+import org.bolabaden.outrider.support.observe.Trigger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +22,7 @@ public final class LatestHaproxyState {
             Optional.empty(),
             (before, next) -> !before.map(HaproxyStats::activity).equals(next.map(HaproxyStats::activity)));
 
+    private final Signal readings = new Signal();
     private final AtomicReference<@Nullable HaproxyStats> first = new AtomicReference<>();
     private final AtomicReference<@Nullable HaproxyStats> replaced = new AtomicReference<>();
 
@@ -95,6 +98,7 @@ public final class LatestHaproxyState {
         }
         read.set(Optional.of(now));
         rotation = null;
+        readings.fire();
     }
 
     /** Notes that a plan was compared with HAProxy, by this mapping. */
@@ -115,5 +119,15 @@ public final class LatestHaproxyState {
         workerEnded();
         read.set(Optional.empty());
         bound = Map.of();
+    }
+
+    /** Fires at each reading, whether or not anything has changed. */
+    public Trigger readings() {
+        return readings;
+    }
+
+    /** Fires when HAProxy has had clients, or has come or gone. */
+    public Trigger activity() {
+        return read;
     }
 }

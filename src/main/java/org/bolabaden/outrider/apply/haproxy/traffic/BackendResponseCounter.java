@@ -8,6 +8,7 @@ import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.support.observe.ObservableValue;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
+import org.bolabaden.outrider.support.observe.Trigger;
 
 /**
  * Adds up what each backend's clients got, from successive readings of HAProxy's counters. One thread writes, and any
@@ -90,5 +91,9 @@ final class BackendResponseCounter {
     /** Returns the counts of the backends that have had HTTP requests; empty without a reading. */
     Optional<Map<BackendId, ResponseCounts>> counts() {
         return counts.get();
+    }
+
+    public Trigger changes() {
+        return counts;
     }
 }

@@ -20,6 +20,7 @@ import org.bolabaden.outrider.support.events.EventSink;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
 import org.bolabaden.outrider.support.observe.TimerCoalescer;
+import org.bolabaden.outrider.support.observe.Trigger;
 
 /**
  * Reads HAProxy's counters several times a second on its own thread, because clients' requests meet a fault before a
@@ -156,5 +157,9 @@ public final class PassiveChecks implements Stage {
     @Override
     public List<PeriodicWorker> workers() {
         return List.of(worker);
+    }
+
+    public Trigger changes() {
+        return responses.changes();
     }
 }

@@ -57,7 +57,7 @@ public final class LocalRegistryVersion {
         return ancestry;
     }
 
-    Optional<RegistryVersion> current() {
+    public Optional<RegistryVersion> current() {
         return current;
     }
 

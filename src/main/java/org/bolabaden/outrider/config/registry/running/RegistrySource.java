@@ -1,15 +1,12 @@
 package org.bolabaden.outrider.config.registry.running;
 
-import java.util.List;
-import java.util.Optional;
 import java.util.function.ToIntBiFunction;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.RegistryWatcher.SettleTime;
-import org.bolabaden.outrider.config.registry.settings.DistributionSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 
-/** The way by which the registry's files get to this node. The defaults are those of files that the user edits in place. */
+/** The way by which the registry's files get to this node. */
 public interface RegistrySource {
     /** Makes the first load, with the inputs of {@link RegistryReloader.Start} that depend on the source. */
     @FunctionalInterface
@@ -18,25 +15,16 @@ public interface RegistrySource {
                 throws ConfigurationException;
     }
 
-    default RegistryReloader open(FirstLoad first) throws ConfigurationException {
-        return first.load(RegistryChangeGuard.NONE, (_, _) -> 0);
-    }
+    RegistryReloader open(FirstLoad first) throws ConfigurationException;
 
-    default RegistrySyncStatus status() {
-        return new RegistrySyncStatus(
-                DistributionSettings.NONE.method(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                List.of());
-    }
+    RegistrySyncStatus status();
+
+    /** Reads its own settings again, after a change of the files. */
+    void reconsider();
 
     /** Fetches the files if they come from a repository, and blocks for at most 20 s. */
-    default void fetchNow() {}
+    void fetchNow();
 
     /** Returns how long the file watcher waits for a change to finish. */
-    default SettleTime settleTime() {
-        return SettleTime.PLAIN;
-    }
+    SettleTime settleTime();
 }

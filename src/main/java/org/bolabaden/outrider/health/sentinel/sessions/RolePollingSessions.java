@@ -315,4 +315,9 @@ final class RolePollingSessions {
         servers.values().forEach(server -> server.session.close());
         servers.clear();
     }
+
+    void onChange(Runnable listener) {
+        statuses.onChange(listener);
+        infos.onChange(listener);
+    }
 }

@@ -14,6 +14,7 @@ import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -227,5 +228,12 @@ public class SentinelConnector implements InboundConnector {
         }
         nameWorkers.close();
         fileWorkers.close();
+    }
+
+    /** Runs the listener when a connection or a server's word about itself has changed. Call it after the start. */
+    public void onChange(Runnable listener) {
+        Sessions all = Objects.requireNonNull(sessions);
+        all.sentinels().onChange(listener);
+        all.roles().onChange(listener);
     }
 }

@@ -413,4 +413,9 @@ final class SentinelSessions {
         entries.values().forEach(entry -> entry.session.close());
         entries.clear();
     }
+
+    void onChange(Runnable listener) {
+        statuses.onChange(listener);
+        readiness.onChange(listener);
+    }
 }

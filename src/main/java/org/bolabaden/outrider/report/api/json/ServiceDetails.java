@@ -11,7 +11,7 @@ import org.bolabaden.outrider.health.drain.DrainId;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.support.events.SiteRequestPathFault;
 
-/** What the fleet adds to the services and drains of the API. The defaults are those of a sidecar that is alone. */
+/** What the fleet adds to the services and drains of the API. */
 public interface ServiceDetails {
     /**
      * What a backend's own node says of it.
@@ -24,45 +24,31 @@ public interface ServiceDetails {
             List<ServiceJson.Container> containers, List<SiteRequestPathFault> faults, Optional<String> ejection) {}
 
     /** Returns the present word of each backend's node, for one response of the API. */
-    default Function<Backend, OfOwner> owners() {
-        return _ -> new OfOwner(List.of(), List.of(), Optional.empty());
-    }
+    Function<Backend, OfOwner> owners();
 
     /** Returns true if the backend's node reports no fault of it, or of the proxies there. */
-    default boolean servesItsNode(Backend backend) {
-        return false;
-    }
+    boolean servesItsNode(Backend backend);
 
     /** Returns what Docker says of each service's copies that have crashed and are no backends any more, by node. */
-    default Map<ServiceName, Map<String, String>> crashedCopies(Plan plan) {
-        return Map.of();
-    }
+    Map<ServiceName, Map<String, String>> crashedCopies(Plan plan);
 
     /**
      * Returns the service that would get a request for this host and path.
      *
      * @throws NotFoundException if a router without a service gets it
      */
-    default Optional<ServiceName> taker(String requested) {
-        return Optional.empty();
-    }
+    Optional<ServiceName> taker(String requested);
 
     /** Returns the end of a message that tells what asks for the host in vain; empty if there is nothing to tell. */
-    default String refusals(String requested) {
-        return "";
-    }
+    String refusals(String requested);
 
     /**
      * Returns the drain's state on each other node.
      *
      * @param closed the site that it closes for maintenance
      */
-    default List<DrainsJson.DrainThere> onPeers(DrainId drain, Optional<Service> closed) {
-        return List.of();
-    }
+    List<DrainsJson.DrainThere> onPeers(DrainId drain, Optional<Service> closed);
 
     /** Returns how the operator reaches a closed site's application past the proxies. */
-    default Optional<String> bypass(Service closed) {
-        return Optional.empty();
-    }
+    Optional<String> bypass(Service closed);
 }

@@ -26,7 +26,7 @@ import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
 import org.bolabaden.outrider.plan.LatestPlan;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.report.history.HistoryRecordingStage;
+import org.bolabaden.outrider.report.history.History;
 import org.bolabaden.outrider.report.stages.OverviewStage;
 import org.bolabaden.outrider.report.stages.ServiceOverview;
 import org.bolabaden.outrider.support.observe.Traffic;
@@ -40,7 +40,7 @@ public final class ServiceJson {
     private final PrimaryTrackingStage primaryTracker;
     private final LatestPlan latestPlan;
     private final LocalHaproxy localHaproxy;
-    private final HistoryRecordingStage historyStage;
+    private final History history;
     private final OverviewStage overviewStage;
     private final ServiceOverview serviceOverview;
     private final BackendTrafficLookup trafficDetails;
@@ -52,7 +52,7 @@ public final class ServiceJson {
             PrimaryTrackingStage primaryTracker,
             LatestPlan latestPlan,
             LocalHaproxy localHaproxy,
-            HistoryRecordingStage historyStage,
+            History history,
             OverviewStage overviewStage,
             ServiceOverview serviceOverview,
             BackendTrafficLookup trafficDetails,
@@ -62,7 +62,7 @@ public final class ServiceJson {
         this.primaryTracker = primaryTracker;
         this.latestPlan = latestPlan;
         this.localHaproxy = localHaproxy;
-        this.historyStage = historyStage;
+        this.history = history;
         this.overviewStage = overviewStage;
         this.serviceOverview = serviceOverview;
         this.trafficDetails = trafficDetails;
@@ -286,7 +286,7 @@ public final class ServiceJson {
                 health,
                 proxies.served(plan),
                 Optional.ofNullable(primaryTracker.statuses().get(plan.service().name())),
-                Optional.of(historyStage),
+                Optional.of(history),
                 accesses.of(plan.service()),
                 localHaproxy
                         .stage()
@@ -307,7 +307,7 @@ public final class ServiceJson {
             Map<BackendId, BackendHealth> health,
             BackendsReceivingTraffic.Served served,
             Optional<PrimaryStatus> primary,
-            Optional<HistoryRecordingStage> history,
+            Optional<History> history,
             Optional<ContainerAccess> fromContainers,
             Optional<Actions> actions,
             BackendTrafficDetails.Source details,
@@ -371,7 +371,7 @@ public final class ServiceJson {
             ServerPlan server,
             BackendsReceivingTraffic.Served served,
             Optional<BackendHealth> known,
-            Optional<HistoryRecordingStage> history,
+            Optional<History> history,
             BackendTrafficDetails details) {
         var backend = server.backend();
         BackendHealth health = known.orElseGet(() -> BackendHealth.unverified(Instant.now()));

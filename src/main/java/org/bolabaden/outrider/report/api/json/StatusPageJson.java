@@ -37,7 +37,7 @@ import org.bolabaden.outrider.plan.PassedSite;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.report.history.HistoryRecordingStage;
+import org.bolabaden.outrider.report.history.History;
 import org.bolabaden.outrider.report.history.Uptime;
 import org.bolabaden.outrider.report.overview.Overview;
 import org.bolabaden.outrider.report.stages.OverviewStage;
@@ -50,7 +50,7 @@ import org.bolabaden.outrider.support.observe.Version;
 /** The data from which the status page is drawn, as JSON. It is kept small, because the page fetches it often. */
 @Singleton
 public final class StatusPageJson {
-    private final HistoryRecordingStage historyStage;
+    private final History history;
     private final RunningConfiguration configuration;
     private final SidecarStart start;
     private final HealthTracker healthTracker;
@@ -77,8 +77,8 @@ public final class StatusPageJson {
             ServiceDetails serviceDetails,
             BackendTrafficLookup trafficDetails,
             StatusJson statusJson,
-            HistoryRecordingStage historyStage) {
-        this.historyStage = historyStage;
+            History history) {
+        this.history = history;
         this.configuration = configuration;
         this.start = start;
         this.healthTracker = healthTracker;
@@ -251,7 +251,7 @@ public final class StatusPageJson {
 
         private Row passthroughRow(PassedSite passthrough) {
             String name = passthrough.service().name().value();
-            Uptime uptime = historyStage.ofService(name);
+            Uptime uptime = history.ofService(name);
             return new Row(
                     name,
                     passthrough.service().section().key(),
@@ -274,7 +274,7 @@ public final class StatusPageJson {
         private Row row(ServicePlan plan) {
             Service service = plan.service();
             BackendsReceivingTraffic.Served served = proxies.served(plan);
-            Uptime uptime = historyStage.ofService(service.name().value());
+            Uptime uptime = history.ofService(service.name().value());
             return new Row(
                     service.name().value(),
                     service.section().key(),
@@ -288,7 +288,7 @@ public final class StatusPageJson {
                     url(service),
                     uptime.hours(),
                     uptime.day(),
-                    historyStage.traffic(service.name().value()),
+                    history.traffic(service.name().value()),
                     service.route().map(any -> true),
                     service.route()
                             .map(DiscoveredRoute::host)
@@ -341,7 +341,7 @@ public final class StatusPageJson {
                     served.out(server).map(BackendsReceivingTraffic.Out::reason),
                     server.role() == ServerPlan.Role.FALLBACK,
                     served.weights(server).now(),
-                    verdict.map(known -> historyStage.since(id, known).toEpochMilli()),
+                    verdict.map(known -> history.since(id, known).toEpochMilli()),
                     checked.flatMap(BackendHealth::last)
                             .flatMap(ProbeResult::failure)
                             .map(Object::toString),

@@ -102,13 +102,8 @@ final class OrderingNode implements AutoCloseable, PeerCertificateSource {
         NodeSettings settings = running.settings();
         AcmeServerClock clock = new AcmeServerClock(Clock.offset(Clock.systemUTC(), clockError));
         CertificateSyncStage held = new CertificateSyncStage(
-                this,
-                StartedFiles.WRITER,
-                Optional::empty,
-                this::tellPeers,
-                () -> orders.changed(),
-                events::add,
-                clock);
+                this, StartedFiles.WRITER, Optional::empty, this::tellPeers, events::add, clock);
+
         orders = new CertificateOrderingStage(
                 held,
                 PeerAcmeAccountVerifierTest.under("the token"),
@@ -120,6 +115,7 @@ final class OrderingNode implements AutoCloseable, PeerCertificateSource {
                 events::add,
                 clock,
                 this::challengeTypes);
+        held.changes.onChange(orders::changed);
         held.configure(running);
         certificates = held;
         orders.configure(running);

@@ -1,11 +1,12 @@
 package org.bolabaden.outrider.fleet.routing;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
+import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.ConfigWithDiscoveredServices;
@@ -21,33 +22,60 @@ import org.bolabaden.outrider.fleet.docker.LocalPublishedServices.NotReached;
 import org.bolabaden.outrider.support.events.Cause;
 import org.bolabaden.outrider.support.events.SiteRequestPathFault;
 import org.bolabaden.outrider.support.observe.MemoizedResult;
+import org.bolabaden.outrider.support.observe.Trigger;
 
 /** Answers other stages' requests from the last routing decision. Thread-safe, and never blocks. */
-public final class CurrentRoutingQueries {
+public final class CurrentRouting implements Trigger {
 
-    private final Supplier<RoutingDecision> routing;
+    private final LatestRouting routing;
+    private final Trigger copies;
     private final FleetRoutingInputSources sources;
     private final MemoizedResult<DiscoveryStatus> status = new MemoizedResult<>();
     private final MemoizedResult<ContainerNamesByService> serviceContainers = new MemoizedResult<>();
 
-    CurrentRoutingQueries(Supplier<RoutingDecision> routing, FleetRoutingInputSources sources) {
+    CurrentRouting(LatestRouting routing, Trigger copies, FleetRoutingInputSources sources) {
         this.routing = routing;
+        this.copies = copies;
         this.sources = sources;
+    }
+
+    public RoutingDecision decision() {
+        return routing.decision();
+    }
+
+    /** Returns the user's configuration with the discovered services. */
+    public Configuration running() {
+        return routing.get();
+    }
+
+    @Override
+    public void onChange(Runnable listener) {
+        routing.changes.onChange(listener);
+    }
+
+    /** Fires when {@link #copies} may have changed, before the peers hear of it. */
+    public Trigger copyChanges() {
+        return copies;
+    }
+
+    /** Returns the dead nodes, each with the time at which it was last known to be alive. */
+    public Map<NodeName, Instant> dead() {
+        return sources.links.dead();
     }
 
     /** Returns the discovered backends for which the user wrote no check. */
     public List<DiscoveredBackend> watched() {
-        return routing.get().state().map(ConfigWithDiscoveredServices::watched).orElse(List.of());
+        return decision().state().map(ConfigWithDiscoveredServices::watched).orElse(List.of());
     }
 
     /** Returns all discovered backends. */
     public List<DiscoveredBackend> copies() {
-        return routing.get().state().map(ConfigWithDiscoveredServices::copies).orElse(List.of());
+        return decision().state().map(ConfigWithDiscoveredServices::copies).orElse(List.of());
     }
 
     /** Returns the least time between two checks of a healthy backend, or empty if its own interval holds. */
     public Optional<Duration> minInterval(BackendId backend) {
-        return routing.get().state().flatMap(discovered -> discovered.minInterval(backend));
+        return decision().state().flatMap(discovered -> discovered.minInterval(backend));
     }
 
     /** Returns for each drained container of this node whether Traefik still sends it clients. */
@@ -57,7 +85,7 @@ public final class CurrentRoutingQueries {
 
     /** Returns this node's routes for its peers, or empty if discovery is off or Traefik was not read yet. */
     public Optional<NodeRoutes> own() {
-        return routing.get().report().routes();
+        return decision().report().routes();
     }
 
     /**
@@ -65,7 +93,7 @@ public final class CurrentRoutingQueries {
      * stopped.
      */
     public boolean lacksOwnContainers() {
-        return routing.get()
+        return decision()
                 .discovered()
                 .map(DiscoveryRoutingResult::input)
                 .filter(input -> input.recovering() && StateDirectoryLossRecovery.lacksContainers(input))
@@ -74,20 +102,17 @@ public final class CurrentRoutingQueries {
 
     /** Returns the latest routes of every node, this one included. */
     public Map<NodeName, NodeRoutes> reported() {
-        return routing.get().discovered().map(now -> now.saved().routes()).orElse(Map.of());
+        return decision().discovered().map(now -> now.saved().routes()).orElse(Map.of());
     }
 
     /** Returns the state of each name that any node passes through. */
     public List<PassthroughStatus> passthrough() {
-        return routing.get().discovered().map(now -> now.passthrough().names()).orElse(List.of());
+        return decision().discovered().map(now -> now.passthrough().names()).orElse(List.of());
     }
 
     /** Returns the labels of Outrider's own that give no working service on this node, with the reasons. */
     public List<NotReached> notReached() {
-        return routing.get()
-                .discovered()
-                .map(DiscoveryRoutingResult::notReached)
-                .orElse(List.of());
+        return decision().discovered().map(DiscoveryRoutingResult::notReached).orElse(List.of());
     }
 
     /**
@@ -96,7 +121,7 @@ public final class CurrentRoutingQueries {
     public List<SiteRequestPathFault> labelFaults() {
         return sources.poller.fault().isPresent()
                 ? List.of()
-                : routing.get()
+                : decision()
                         .discovered()
                         .map(DiscoveryRoutingResult::labelFaults)
                         .orElse(List.of());
@@ -104,7 +129,7 @@ public final class CurrentRoutingQueries {
 
     /** Returns the names of the services that containers have by Outrider's own labels. */
     public Set<String> labelledServices() {
-        return routing.get()
+        return decision()
                 .discovered()
                 .map(DiscoveryRoutingResult::labelledServices)
                 .orElse(Set.of());
@@ -112,15 +137,12 @@ public final class CurrentRoutingQueries {
 
     /** Returns the containers that run on this node; none if Docker is not read. */
     public List<Container> containers() {
-        return routing.get()
-                .discovered()
-                .map(DiscoveryRoutingResult::containers)
-                .orElse(List.of());
+        return decision().discovered().map(DiscoveryRoutingResult::containers).orElse(List.of());
     }
 
     /** Returns which containers stand behind this node's copies; none if Docker is not read. */
     public ContainerNamesByService serviceContainers() {
-        return routing.get()
+        return decision()
                 .discovered()
                 .flatMap(now -> now.input()
                         .own()
@@ -133,12 +155,12 @@ public final class CurrentRoutingQueries {
 
     /** Returns why the hop keeps this node's clients from a site; empty if it does not. */
     public Optional<Cause> hopFault() {
-        return routing.get().hopFault();
+        return decision().hopFault();
     }
 
     /** Returns this node's hop to its own Traefik; empty without discovery. */
     public Optional<HaproxyToLocalTraefikHop> ownHop() {
-        return routing.get().state().map(discovered -> new HaproxyToLocalTraefikHop(discovered.choices()));
+        return decision().state().map(discovered -> new HaproxyToLocalTraefikHop(discovered.choices()));
     }
 
     /** Returns the node that relays this node's requests for the given one, or empty if they go there directly. */
@@ -148,7 +170,7 @@ public final class CurrentRoutingQueries {
 
     /** Returns what gets a request such as {@code example.org/api} at this node, or empty if no router takes it. */
     public Optional<RequestDestination> destination(String request) {
-        RoutingDecision now = routing.get();
+        RoutingDecision now = decision();
         return now.discovered()
                 .map(details -> details.destination(request))
                 .orElseGet(() ->
@@ -157,7 +179,7 @@ public final class CurrentRoutingQueries {
 
     /** Returns what {@code outrider discovered} shows. */
     public DiscoveryStatus status() {
-        return routing.get().discovered().map(this::status).orElse(DiscoveryStatus.OFF);
+        return decision().discovered().map(this::status).orElse(DiscoveryStatus.OFF);
     }
 
     private DiscoveryStatus status(DiscoveryRoutingResult now) {

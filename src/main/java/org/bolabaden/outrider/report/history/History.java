@@ -1,7 +1,5 @@
 package org.bolabaden.outrider.report.history;
 
-import static org.bolabaden.outrider.report.history.HistorySamplingPolicy.INTERVAL;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,17 +11,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.traffic.DryRunObserver;
 import org.bolabaden.outrider.apply.haproxy.traffic.Observation;
-import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.report.overview.Overview;
@@ -38,14 +33,13 @@ import org.bolabaden.outrider.support.files.AtomicFile;
 import org.bolabaden.outrider.support.files.DurableDirectory;
 import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
 import org.bolabaden.outrider.support.json.JsonRecordCodec;
-import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.bolabaden.outrider.support.observe.Traffic;
 
 /**
- * Samples the overview every few seconds, and keeps incidents, uptime, events and observations in
+ * Keeps incidents, uptime, events and observations in
  * {@code state_dir/history}. Readers never wait for a write.
  */
-public final class HistoryRecordingStage implements Stage {
+public final class History {
 
     // The uptime is written when an outage begins or ends, and else this seldom, to spare an SD card.
     private static final Duration BETWEEN_WRITES = Duration.ofMinutes(5);
@@ -55,10 +49,7 @@ public final class HistoryRecordingStage implements Stage {
     private static final String OPEN = "open.json";
 
     private final Path directory;
-    private final Supplier<Sample> samples;
-    private final Supplier<Map<String, Traffic>> totals;
     private final InstantSource clock;
-    private final PeriodicWorker worker;
     private final FailureReportingStateWriter disk;
     private final RotatingJsonLog journal;
     private final EventHistory events;
@@ -74,11 +65,6 @@ public final class HistoryRecordingStage implements Stage {
     // The next fields are used only by the thread that writes.
     private SavedOpenIncidents written;
     private Instant uptimeWritten;
-    private boolean begun;
-    // The last sample, if it had no fault. Only the worker's thread uses this field and the next.
-    private Optional<Sample> lastHealthySample = Optional.empty();
-    private Optional<Instant> skippedUntil = Optional.empty();
-    private final AtomicInteger quietIterations = new AtomicInteger();
 
     private volatile Map<String, Condition> services = Map.of();
 
@@ -98,20 +84,9 @@ public final class HistoryRecordingStage implements Stage {
 
     /**
      * Reads the incidents that were open when the last process ended. The other files are read when they are needed.
-     *
-     * @param totals supplies the requests that each service has had
      */
-    public HistoryRecordingStage(
-            Path stateDirectory,
-            String node,
-            Supplier<Sample> samples,
-            Supplier<Map<String, Traffic>> totals,
-            DryRunObserver observer,
-            EventLog log,
-            InstantSource clock) {
+    public History(Path stateDirectory, String node, DryRunObserver observer, EventLog log, InstantSource clock) {
         this.directory = stateDirectory.resolve("history");
-        this.samples = samples;
-        this.totals = totals;
         this.clock = clock;
         Faults damage = new Faults(log);
         Consumer<String> damaged =
@@ -125,53 +100,13 @@ public final class HistoryRecordingStage implements Stage {
         uptimeWritten = clock.instant();
         down = new ConcurrentHashMap<>(written.down());
         open = new OpenIncidents(written.incidents(), written.seen(), clock.instant());
-        log.witness(event -> quietIterations.set(0));
-        worker = new PeriodicWorker(
-                "history",
-                BETWEEN_WRITES,
-                INTERVAL,
-                Duration.ofSeconds(1),
-                this::iterate,
-                bug -> log.emit(Event.warn("internal_fault").reason("history: " + bug)));
-    }
-
-    // No heartbeat: a disk that hangs here is no reason to restart the process that manages the proxies.
-    @Override
-    public void start() {
-        worker.start();
-    }
-
-    /** Takes a sample if one is due, and returns the pause until the next iteration. */
-    Duration iterate() {
-        if (!begun) {
-            begun = true;
-            clearUnfinished();
-            // The first sample waits, so that the first health checks run before it.
-            return INTERVAL.dividedBy(2);
-        }
-        int quiet = quietIterations.incrementAndGet();
-        HistorySamplingPolicy.Step step = lastHealthySample
-                .map(last -> HistorySamplingPolicy.whileHealthy(quiet, last.backends()))
-                .orElse(HistorySamplingPolicy.Step.SAMPLE);
-        if (step == HistorySamplingPolicy.Step.SAMPLE) {
-            Sample sample = takeSample();
-            lastHealthySample = Optional.of(sample)
-                    .filter(seen ->
-                            seen.overview().causes().stream().allMatch(cause -> cause.condition() == Condition.WELL));
-            return HistorySamplingPolicy.afterSample(sample.backends());
-        }
-        if (step == HistorySamplingPolicy.Step.COUNT_TRAFFIC) {
-            countTraffic(totals.get(), clock.instant());
-        }
-        skippedUntil = Optional.of(clock.instant());
-        return INTERVAL;
     }
 
     /**
      * Removes the temporary files of a process that died while writing. Most history files are not written again for a
      * long time, or ever.
      */
-    private void clearUnfinished() {
+    void clearUnfinished() {
         writing.lock();
         try {
             AtomicFile.clear(directory);
@@ -182,38 +117,29 @@ public final class HistoryRecordingStage implements Stage {
         }
     }
 
-    Sample takeSample() {
+    void record(Sample sample, Map<String, Traffic> totals, Instant now) {
         writing.lock();
         try {
-            countSkippedIterations();
-            Sample sample = samples.get();
-            Instant now = clock.instant();
             boolean turned = !down(services).equals(down(sample.overview().services()));
             take(sample, now);
             series.see(sample.servers(), now);
-            countTraffic(totals.get(), now);
+            countTraffic(totals, now);
             disk.write(() -> write(
                     now,
                     turned
                             || uptimes.isAnotherDay(now)
                             || Duration.between(uptimeWritten, now).abs().compareTo(BETWEEN_WRITES) >= 0));
             uptimes.count(sample.overview(), sample.micros(), now);
-            return sample;
         } finally {
             writing.unlock();
         }
     }
 
-    /**
-     * Counts the time in which samples were skipped as healthy, so that a fault which the next sample finds is not
-     * dated back into it.
-     */
-    private void countSkippedIterations() {
-        skippedUntil
-                .filter(until -> !uptimes.isAnotherDay(until))
-                .ifPresent(until -> lastHealthySample.ifPresent(
-                        sample -> uptimes.count(sample.overview(), sample.micros(), until)));
-        skippedUntil = Optional.empty();
+    /** Counts the sample's conditions for the time until then. */
+    void lasted(Sample sample, Instant until) {
+        if (!uptimes.isAnotherDay(until)) {
+            uptimes.count(sample.overview(), sample.micros(), until);
+        }
     }
 
     private synchronized void take(Sample sample, Instant now) {
@@ -230,7 +156,7 @@ public final class HistoryRecordingStage implements Stage {
                 .collect(Collectors.toSet());
     }
 
-    private synchronized void countTraffic(Map<String, Traffic> counters, Instant now) {
+    synchronized void countTraffic(Map<String, Traffic> counters, Instant now) {
         traffic.see(counters, now);
     }
 
@@ -349,9 +275,7 @@ public final class HistoryRecordingStage implements Stage {
         return events.last(limit);
     }
 
-    @Override
-    public void close() {
-        worker.close();
+    void close() {
         if (writing.tryLock()) {
             try {
                 disk.write(() -> write(clock.instant(), true));

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class HistoryRecordingStageTest {
+class HistoryTest {
     private static final Instant START = Instant.parse("2026-11-28T23:00:00Z");
 
     @TempDir
@@ -57,22 +57,23 @@ class HistoryRecordingStageTest {
             new EventJson("node1")::line,
             Optional.empty());
 
-    private HistoryRecordingStage history;
+    private History history;
+    private HistorySampler sampler;
 
     @BeforeEach
     void start() {
-        history = new HistoryRecordingStage(
-                state, "node1", this::sample, () -> Map.of("www", counted), new DryRunObserver(), log, () -> now);
-        history.takeSample();
+        history = new History(state, "node1", new DryRunObserver(), log, () -> now);
+        sampler = new HistorySampler(history, this::sample, () -> Map.of("www", counted), log, () -> now);
+        sampler.takeSample();
     }
 
-    private HistoryRecordingStage.Sample sample() {
+    private History.Sample sample() {
         samples++;
         Cause down = Cause.of(CauseKind.SERVICE, "www", "www is down", "refused", "")
                 .as(condition, List.of("www"))
                 .about(new Cause.About(Optional.empty(), Optional.of("www"), Optional.empty()))
                 .began(now);
-        return new HistoryRecordingStage.Sample(
+        return new History.Sample(
                 new Overview(
                         condition,
                         "",
@@ -89,7 +90,7 @@ class HistoryRecordingStageTest {
         condition = so;
         for (int i = 0; i < seconds; i += 2) {
             now = now.plusSeconds(2);
-            history.takeSample();
+            sampler.takeSample();
         }
     }
 
@@ -97,7 +98,7 @@ class HistoryRecordingStageTest {
     private void runs(Duration time) {
         Instant end = now.plus(time);
         while (now.isBefore(end)) {
-            Duration pause = history.iterate();
+            Duration pause = sampler.iterate();
             now = now.plus(pause);
             counted = counted.plus(new Traffic(pause.toSeconds(), 0, 0));
         }
@@ -226,8 +227,7 @@ class HistoryRecordingStageTest {
     void aYearOfAThousandServicesWithAHundredIncidentsADayTakesLessThanTenMegabytes() throws IOException {
         Path directory = state.resolve("history");
         UptimeFiles files = new UptimeFiles(directory, why -> {});
-        RotatingJsonLog journal =
-                new RotatingJsonLog(directory.resolve("incidents.jsonl"), HistoryRecordingStage.INCIDENT_BYTES);
+        RotatingJsonLog journal = new RotatingJsonLog(directory.resolve("incidents.jsonl"), History.INCIDENT_BYTES);
         Random random = new Random(1);
         Map<String, LastDayUptime> all = new HashMap<>();
         IntStream.range(0, 1_000)
