@@ -253,6 +253,7 @@ public final class ProxyFileWriter implements Stage, DiagnosticsProvider, Router
     }
 
     /** Returns why HAProxy's copy of {@code discovery.ca_file} cannot be written. */
+    @Override
     public Optional<String> caFault() {
         return caFault;
     }

@@ -7,6 +7,7 @@ import org.bolabaden.outrider.apply.certificates.CertificateSyncStage;
 import org.bolabaden.outrider.apply.certificates.order.CertificateOrderingStage;
 import org.bolabaden.outrider.apply.certificates.order.PeerAcmeAccountVerifier;
 import org.bolabaden.outrider.apply.certificates.order.acme.AcmeServerClock;
+import org.bolabaden.outrider.apply.dns.update.MissingCertificateCheck;
 import org.bolabaden.outrider.apply.haproxy.LocalHaproxy;
 import org.bolabaden.outrider.apply.proxyfiles.ProxyFileWriter;
 import org.bolabaden.outrider.config.registry.Stage;
@@ -91,6 +92,12 @@ public record CertificatesFeature(
     @Singleton
     static ProxyCertificateInventory served(StageContext context, CertificateSyncStage shared) {
         return new ProxyCertificateInventory(shared, context.events(), context.clock());
+    }
+
+    @Produces
+    @Singleton
+    static MissingCertificateCheck unserved(ProxyCertificateInventory served) {
+        return served::unservedRecords;
     }
 
     @Override

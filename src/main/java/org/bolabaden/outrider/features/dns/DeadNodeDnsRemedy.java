@@ -30,7 +30,7 @@ import org.bolabaden.outrider.support.names.HostResolver;
  * themselves.
  */
 @Singleton
-record DeadNodeDnsRemedy(
+public record DeadNodeDnsRemedy(
         RunningConfiguration configuration,
         ProxyWatch proxyWatch,
         CurrentRouting currentRouting,
@@ -38,7 +38,7 @@ record DeadNodeDnsRemedy(
         DnsRecordsStage dnsRecords,
         FrontDoorStage frontDoor) {
     /** Returns the remedy for that node, or an empty text. */
-    String of(NodeName node) {
+    public String of(NodeName node) {
         Peers peers = peerTracker.fleet();
         Optional<DnsSettings.Withdrawal> withdrawal =
                 configuration.settings().dns().map(DnsSettings::withdrawal);

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
 
 /** Publishes this node's address in DNS while it serves, and withdraws the addresses of nodes that do not. */
 @Singleton
-public record DnsFeature(RunningConfiguration configuration, DnsRecordsStage dnsRecords, DeadNodeDnsRemedy dnsRemedy)
+public record DnsFeature(RunningConfiguration configuration, DnsRecordsStage dnsRecords)
         implements Feature, StatusDetails {
     @Override
     public List<Stage> stages() {
@@ -34,7 +34,6 @@ public record DnsFeature(RunningConfiguration configuration, DnsRecordsStage dns
         dnsRecords
                 .status()
                 .ifPresent(status -> add(status, configuration.settings().dns(), found));
-        found.dnsRemedy(dnsRemedy::of);
     }
 
     /**

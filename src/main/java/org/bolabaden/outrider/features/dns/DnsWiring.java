@@ -8,12 +8,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.apply.dns.update.DnsRecordsStage;
+import org.bolabaden.outrider.apply.dns.update.MissingCertificateCheck;
 import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.peers.PeerReportTracker;
 import org.bolabaden.outrider.fleet.routing.CurrentRouting;
 import org.bolabaden.outrider.health.drain.DrainManager;
-import org.bolabaden.outrider.report.frontdoor.ProxyCertificateInventory;
 import org.bolabaden.outrider.report.stages.ProxyWatch;
 import org.bolabaden.outrider.sidecar.StageContext;
 
@@ -23,7 +23,7 @@ record DnsWiring(RunningConfiguration configuration, CurrentRouting currentRouti
     @Produces
     @Singleton
     DnsRecordsStage records(
-            StageContext context, DrainManager drains, ProxyCertificateInventory served, ProxyWatch proxies) {
+            StageContext context, DrainManager drains, MissingCertificateCheck unserved, ProxyWatch proxies) {
         NodeName self = context.settings().node();
         return new DnsRecordsStage(
                 new DnsRecordsStage.NodeInputs(
@@ -32,8 +32,7 @@ record DnsWiring(RunningConfiguration configuration, CurrentRouting currentRouti
                                 .ofNode(name -> configuration.services().isSelf(name, self)),
                         this::dead,
                         () -> peerTracker.fleet().all().size() + 1),
-                new DnsRecordsStage.HealthInputs(
-                        () -> membership(peerTracker), served::unservedRecords, proxies::deadEdge),
+                new DnsRecordsStage.HealthInputs(() -> membership(peerTracker), unserved, proxies::deadEdge),
                 context.vertx(),
                 System.getenv(),
                 context.events(),

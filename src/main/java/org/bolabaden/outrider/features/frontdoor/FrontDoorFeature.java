@@ -10,6 +10,9 @@ import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
 import org.bolabaden.outrider.apply.haproxy.LocalHaproxy;
 import org.bolabaden.outrider.apply.render.OutputUpdateLoop;
 import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.features.dns.DeadNodeDnsRemedy;
+import org.bolabaden.outrider.features.peers.OwnAddressInput;
+import org.bolabaden.outrider.features.peers.OwnAddressWatch;
 import org.bolabaden.outrider.fleet.discovery.RoutesReportedHealthyToPeers;
 import org.bolabaden.outrider.fleet.peers.NodeReportSection;
 import org.bolabaden.outrider.fleet.peers.PeerReportTracker;
@@ -39,7 +42,9 @@ import org.bolabaden.outrider.support.observe.ScrapedSeries;
 
 /** Checks that this node's proxies serve each name, and finds the step at which a client would fail. */
 @Singleton
-public record FrontDoorFeature(RequestPathFaultCollector paths, FrontDoorStage frontDoor) implements Feature {
+public record FrontDoorFeature(
+        OwnAddressInput address, DeadNodeDnsRemedy dnsRemedy, RequestPathFaultCollector paths, FrontDoorStage frontDoor)
+        implements Feature {
     @Produces
     @Singleton
     static FrontDoorStage stage(
@@ -101,7 +106,7 @@ public record FrontDoorFeature(RequestPathFaultCollector paths, FrontDoorStage f
 
     @Override
     public List<Stage> stages() {
-        return List.of(frontDoor);
+        return List.of(frontDoor, new OwnAddressWatch(address::read));
     }
 
     @Override
@@ -112,6 +117,7 @@ public record FrontDoorFeature(RequestPathFaultCollector paths, FrontDoorStage f
     @Override
     public void addTo(Findings findings) {
         paths.addTo(findings);
+        findings.nodeRemedy(dnsRemedy::of);
     }
 
     @Produces

@@ -80,14 +80,4 @@ public final class OutputFaults {
         return "See that " + directory
                 + " exists, is mounted where Outrider runs, has free space, and is writable by Outrider's user.";
     }
-
-    /** Returns the status entry, with its remedy, that says why discovery cannot read Traefik's API. */
-    public static Cause ofDiscovery(String fault) {
-        return Cause.of(
-                CauseKind.DISCOVERY,
-                "",
-                "new containers are not found",
-                fault,
-                "Correct what keeps Outrider from Traefik's API. Its address is discovery.traefik in watcher.yaml.");
-    }
 }

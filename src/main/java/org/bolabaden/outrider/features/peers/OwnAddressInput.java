@@ -16,12 +16,12 @@ import org.bolabaden.outrider.support.names.HostResolver;
 
 /** Reads from the other stages what the {@link OwnAddressWatch} needs. */
 @Singleton
-record OwnAddressInput(
+public record OwnAddressInput(
         RunningConfiguration configuration,
         LatestOverview latestOverview,
         PeerReportTracker peerTracker,
         FrontDoorStage frontDoor) {
-    Optional<OwnAddressWatch.Input> read() {
+    public Optional<OwnAddressWatch.Input> read() {
         if (configuration.services().nodes().isEmpty()) {
             return Optional.empty();
         }

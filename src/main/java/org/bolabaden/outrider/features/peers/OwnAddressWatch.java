@@ -42,7 +42,7 @@ public final class OwnAddressWatch implements Stage, DiagnosticsProvider {
      */
     record Input(String node, String address, boolean listensThere, boolean listed, Set<String> faults) {}
 
-    OwnAddressWatch(Supplier<Optional<Input>> input) {
+    public OwnAddressWatch(Supplier<Optional<Input>> input) {
         this(input, OwnAddressWatch::isAssigned);
     }
 

@@ -20,15 +20,11 @@ import org.bolabaden.outrider.support.observe.ScrapedSeries;
 
 /** Exchanges reports with the other nodes' sidecars, and knows who is in the fleet. */
 @Singleton
-public record PeersFeature(
-        OwnReportExchange exchange,
-        OwnAddressInput address,
-        CurrentRouting currentRouting,
-        PeerReportTracker peerTracker)
+public record PeersFeature(OwnReportExchange exchange, CurrentRouting currentRouting, PeerReportTracker peerTracker)
         implements Feature, StatusDetails {
     @Override
     public List<Stage> stages() {
-        return List.of(peerTracker, exchange, new OwnAddressWatch(address::read));
+        return List.of(peerTracker, exchange);
     }
 
     @Override

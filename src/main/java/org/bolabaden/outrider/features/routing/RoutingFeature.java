@@ -3,12 +3,10 @@ package org.bolabaden.outrider.features.routing;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.apply.traefik.LiveRouterPlanner;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.load.warnings.ApiListenAddressWarning;
 import org.bolabaden.outrider.config.registry.running.RegistryReloader;
 import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
-import org.bolabaden.outrider.features.outputs.OutputFaults;
 import org.bolabaden.outrider.fleet.discovery.DiscoveryMetrics;
 import org.bolabaden.outrider.fleet.discovery.DiscoveryStatus;
 import org.bolabaden.outrider.fleet.docker.DockerContainerWatcher;
@@ -19,6 +17,7 @@ import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.report.api.json.StatusDetails;
 import org.bolabaden.outrider.report.stages.Findings;
 import org.bolabaden.outrider.sidecar.Feature;
+import org.bolabaden.outrider.support.events.Cause;
 import org.bolabaden.outrider.support.events.CauseKind;
 import org.bolabaden.outrider.support.observe.DynamicLabelMeters;
 import org.bolabaden.outrider.support.observe.ScrapedSeries;
@@ -31,8 +30,7 @@ public record RoutingFeature(
         RoutingDecisionLoop loop,
         CurrentRouting currentRouting,
         DockerContainerWatcher docker,
-        TraefikPoller poller,
-        LiveRouterPlanner routerPlanner)
+        TraefikPoller poller)
         implements Feature, StatusDetails {
 
     @Override
@@ -57,8 +55,17 @@ public record RoutingFeature(
     @Override
     public void addTo(Findings found) {
         DiscoveryStatus discovery = currentRouting.status();
-        if (routerPlanner.silence().isEmpty()) {
-            discovery.fault().ifPresent(fault -> found.failure(OutputFaults.ofDiscovery(fault)));
+        if (poller.health().silence().isEmpty()) {
+            discovery
+                    .fault()
+                    .ifPresent(
+                            fault -> found.failure(
+                                    Cause.of(
+                                            CauseKind.DISCOVERY,
+                                            "",
+                                            "new containers are not found",
+                                            fault,
+                                            "Correct what keeps Outrider from Traefik's API. Its address is discovery.traefik in watcher.yaml.")));
         }
         if (configuration.settings().discovery().isPresent()) {
             found.failure(

@@ -3,7 +3,6 @@ package org.bolabaden.outrider.features.routing;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import org.bolabaden.outrider.apply.haproxy.follow.HaproxyBackendDiscovery;
-import org.bolabaden.outrider.apply.proxyfiles.ProxyFileWriter;
 import org.bolabaden.outrider.fleet.discovery.RoutesReportedHealthyToPeers;
 import org.bolabaden.outrider.fleet.discovery.connectivity.TraefikReachabilityMonitor;
 import org.bolabaden.outrider.fleet.docker.DockerContainerWatcher;
@@ -13,6 +12,7 @@ import org.bolabaden.outrider.fleet.routing.LatestRouting;
 import org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop;
 import org.bolabaden.outrider.fleet.routing.TurnEligibilityEvaluator;
 import org.bolabaden.outrider.fleet.routing.reports.PendingLongPolls;
+import org.bolabaden.outrider.fleet.traefik.RouterWriter;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.health.drain.DrainManager;
 import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
@@ -64,7 +64,7 @@ final class RoutingWiring {
             PeerReportTracker peers,
             DrainManager drains,
             HealthTracker health,
-            ProxyFileWriter writer,
+            RouterWriter writer,
             TraefikPoller poller,
             DockerContainerWatcher docker,
             TraefikReachabilityMonitor reachability,
@@ -106,5 +106,16 @@ final class RoutingWiring {
     @Singleton
     static CurrentRouting current(RoutingDecisionLoop loop) {
         return loop.view();
+    }
+
+    @Produces
+    @Singleton
+    static TraefikPoller poller(
+            StageContext context,
+            HaproxyBackendDiscovery configured,
+            RouterWriter writer,
+            TraefikReachabilityMonitor reachability) {
+        return new TraefikPoller(
+                configured::running, writer, reachability.rateLimiters().own(), context.events());
     }
 }

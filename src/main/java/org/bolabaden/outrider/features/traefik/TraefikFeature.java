@@ -5,13 +5,11 @@ import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.bolabaden.outrider.apply.haproxy.follow.HaproxyBackendDiscovery;
 import org.bolabaden.outrider.apply.proxyfiles.ProxyFileWriter;
 import org.bolabaden.outrider.apply.traefik.LiveRouterPlanner;
 import org.bolabaden.outrider.apply.traefik.SitesProtectedByPeers;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
-import org.bolabaden.outrider.fleet.discovery.connectivity.TraefikReachabilityMonitor;
 import org.bolabaden.outrider.fleet.peers.NodeReportSection;
 import org.bolabaden.outrider.fleet.peers.PeerReportTracker;
 import org.bolabaden.outrider.fleet.peers.Peers;
@@ -41,17 +39,6 @@ public record TraefikFeature(
     @Singleton
     static ProxyFileWriter files(StageContext context) {
         return new ProxyFileWriter(context.events());
-    }
-
-    @Produces
-    @Singleton
-    static TraefikPoller poller(
-            StageContext context,
-            HaproxyBackendDiscovery configured,
-            ProxyFileWriter writer,
-            TraefikReachabilityMonitor reachability) {
-        return new TraefikPoller(
-                configured::running, writer, reachability.rateLimiters().own(), context.events());
     }
 
     @Produces

@@ -3,6 +3,7 @@ package org.bolabaden.outrider.fleet.traefik;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /** Takes routers of Outrider's own that come by no plan. Both methods return when Traefik's directory is as asked. */
 public interface RouterWriter {
@@ -30,4 +31,9 @@ public interface RouterWriter {
 
     /** Removes the file from beside each output, where it exists. */
     void remove(List<Path> outputs, OutriderOwnedRouterFile file) throws IOException;
+
+    /** Returns why HAProxy's copy of {@code discovery.ca_file} cannot be written. */
+    default Optional<String> caFault() {
+        return Optional.empty();
+    }
 }

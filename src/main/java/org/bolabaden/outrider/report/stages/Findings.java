@@ -44,7 +44,7 @@ public final class Findings {
     final Set<NodeName> nodes = new LinkedHashSet<>();
     final Map<NodeName, OfPeer> peers = new HashMap<>();
     LocalProxyObservations observations = LocalProxyObservations.of(List.of());
-    Function<NodeName, String> dnsRemedy = _ -> "";
+    Function<NodeName, String> nodeRemedy = _ -> "";
     Optional<TraefikProbeRateLimiters> edges = Optional.empty();
 
     private final Instant now;
@@ -108,8 +108,8 @@ public final class Findings {
     }
 
     /** Sets what the user has to do in DNS about a node; an empty text for nothing. */
-    public void dnsRemedy(Function<NodeName, String> remedy) {
-        dnsRemedy = remedy;
+    public void nodeRemedy(Function<NodeName, String> remedy) {
+        nodeRemedy = remedy;
     }
 
     /** Sets what is known of how quickly each node's Traefik answers. */

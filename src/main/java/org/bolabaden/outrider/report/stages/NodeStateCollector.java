@@ -163,6 +163,6 @@ public final class NodeStateCollector {
                 found.edges
                         .filter(edges -> edges.of(name).responsiveness() == TraefikResponsiveness.SLOW)
                         .isPresent(),
-                away || healthTracker.isolation().isPresent() ? "" : found.dnsRemedy.apply(name));
+                away || healthTracker.isolation().isPresent() ? "" : found.nodeRemedy.apply(name));
     }
 }
