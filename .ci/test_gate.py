@@ -131,7 +131,7 @@ def tests() -> list[tuple[str, set[str]]]:
     """Each black-box class and a unit test, with each set of tags that it may have beside "long"."""
     sources = ROOT / "src/test/java"
     black_box = [str(source.relative_to(sources).with_suffix("")) for source in sources.rglob("*IT.java")]
-    unit = itertools.product(["org/bolabaden/outrider/plan/PlannerTest"], [set(), {"slow"}, {"untimed"}, {"slow", "untimed"}])
+    unit = itertools.product(["org/bolabaden/outrider/core/plan/PlannerTest"], [set(), {"slow"}, {"untimed"}, {"slow", "untimed"}])
     return [*unit, *((test_class, set()) for test_class in black_box)]
 
 

@@ -8,7 +8,7 @@ from .processes import Missed
 
 SIZE = 1000
 INTERVAL = 2
-MAIN = "org.bolabaden.outrider.health.probe.Rivals"
+MAIN = "org.bolabaden.outrider.core.health.probe.Rivals"
 RIVALS = [
     ("virtual threads, blocking sockets", "threads", "http"),
     ("virtual threads, blocking sockets", "threads", "tcp"),

@@ -4,7 +4,7 @@
 from . import figures, hotpath
 
 SIZES = [3, 10, 30, 100, 300, 1000]
-MAIN = "org.bolabaden.outrider.fleet.peers.FleetSimulation"
+MAIN = "org.bolabaden.outrider.features.fleet.peers.FleetSimulation"
 HOW = (
     "These figures are simulated (`bench/java/…/peers/FleetSimulation.java`): the program's own classes decide, and the network, the "
     "store and the clock are models. Every node checks the same backends every 2 s, with a timeout of 500 ms and 3 failures. With a "

@@ -3,7 +3,7 @@ package org.bolabaden.outrider;
 import io.quarkus.runtime.annotations.QuarkusMain;
 import org.bolabaden.outrider.cli.ArgumentEncodingFix;
 import org.bolabaden.outrider.cli.CommandLineInterface;
-import org.bolabaden.outrider.config.registry.LocalHostnameReader;
+import org.bolabaden.outrider.core.config.LocalHostnameReader;
 import org.bolabaden.outrider.support.names.JdkDnsCacheDisabler;
 import org.bolabaden.outrider.support.process.LibcMessages;
 import org.bolabaden.outrider.support.tls.PemFiles;

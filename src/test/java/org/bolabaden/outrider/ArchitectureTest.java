@@ -27,18 +27,18 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.Stage;
-import org.bolabaden.outrider.fleet.routing.FleetRoutingCalculator;
-import org.bolabaden.outrider.fleet.routing.FleetRoutingInput;
-import org.bolabaden.outrider.fleet.routing.PreviousRoutingState;
-import org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop;
-import org.bolabaden.outrider.plan.PlanInput;
-import org.bolabaden.outrider.plan.Planner;
-import org.bolabaden.outrider.plan.ServerStateRule;
-import org.bolabaden.outrider.report.overview.NodeState;
-import org.bolabaden.outrider.report.overview.Overview;
-import org.bolabaden.outrider.report.overview.RequestPathTracer;
-import org.bolabaden.outrider.sidecar.Feature;
+import org.bolabaden.outrider.core.config.Stage;
+import org.bolabaden.outrider.core.plan.PlanInput;
+import org.bolabaden.outrider.core.plan.Planner;
+import org.bolabaden.outrider.core.plan.ServerStateRule;
+import org.bolabaden.outrider.core.report.overview.NodeState;
+import org.bolabaden.outrider.core.report.overview.Overview;
+import org.bolabaden.outrider.core.report.overview.RequestPathTracer;
+import org.bolabaden.outrider.core.sidecar.Feature;
+import org.bolabaden.outrider.features.fleet.routing.FleetRoutingCalculator;
+import org.bolabaden.outrider.features.fleet.routing.FleetRoutingInput;
+import org.bolabaden.outrider.features.fleet.routing.PreviousRoutingState;
+import org.bolabaden.outrider.features.fleet.routing.RoutingDecisionLoop;
 import org.bolabaden.outrider.support.events.DiagnosticsProvider;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Nested;
@@ -53,17 +53,8 @@ class ArchitectureTest {
     private static final String ROOT = "org.bolabaden.outrider.";
     private static final JavaClasses CLASSES = ProductClasses.ALL;
 
-    /**
-     * The groups of the picture, each of which imports only those before it. So the health checks do not know the plan,
-     * the plan does not know the fleet, and no applier knows {@code report}.
-     */
-    private static final List<String> GROUPS = List.of(
-            "support", "config", "health", "plan", "fleet", "apply", "operate", "report", "sidecar", "features", "cli");
-
-    /** The packages that are not of the core, which docs/development/architecture.md lists too. */
-    private static final Pattern OUTSIDE_THE_CORE = Pattern.compile(Pattern.quote(ROOT)
-            + "(Main|cli|features|fleet|config.(distribution|registry.edit)|apply.(?!haproxy|package-info)|apply.haproxy.(files|reload)"
-            + "|report.(frontdoor|notify|otlp|traffic.traefik)).*");
+    /** Each group imports only those before it, so the core reaches no feature. */
+    private static final List<String> GROUPS = List.of("support", "core", "features", "cli");
 
     private static final Pattern WRITING = anyOf(
             ROOT + "support.files.(AtomicFile|StagingDirectory|DurableDirectory)",
@@ -98,38 +89,9 @@ class ArchitectureTest {
         assertThat(wrong).isEmpty();
     }
 
-    @Test
-    void theCoreReachesNoFeatureEvenThroughOtherClasses() {
-        assertThat(waysOutOfTheCore(CLASSES.stream().filter(type -> !isOutsideTheCore(type))))
-                .isEmpty();
-    }
 
-    @Test
-    void theSearchForWaysOutOfTheCoreFindsThoseOfAFeature() {
-        assertThat(waysOutOfTheCore(Stream.of(CLASSES.get(ROOT + "features.outputs.OutputUpdateTrigger"))))
-                .anyMatch(way -> way.contains("fleet.routing.PlannedRouting"));
-    }
 
-    private static List<String> waysOutOfTheCore(Stream<JavaClass> starts) {
-        Deque<JavaClass> todo = starts.collect(Collectors.toCollection(ArrayDeque::new));
-        Set<JavaClass> seen = new HashSet<>(todo);
-        List<String> ways = new ArrayList<>();
-        while (!todo.isEmpty()) {
-            for (Dependency use : todo.remove().getDirectDependenciesFromSelf()) {
-                JavaClass target = use.getTargetClass().getBaseComponentType();
-                if (isOutsideTheCore(target)) {
-                    ways.add(use.getDescription());
-                } else if (target.getName().startsWith(ROOT) && seen.add(target)) {
-                    todo.add(target);
-                }
-            }
-        }
-        return ways;
-    }
 
-    private static boolean isOutsideTheCore(JavaClass type) {
-        return OUTSIDE_THE_CORE.matcher(type.getName()).matches();
-    }
 
     @Test
     void theListOfFeaturesNamesEachOfThem() {
@@ -141,7 +103,7 @@ class ArchitectureTest {
                         .toList());
     }
 
-    /** Each class has injected what it reads, so none may fetch a stage by its type. */
+    /** Each class has injected what it reads, so none may fetch a stage by its type, or have a provider of one. */
     @Test
     void onlyTheListOfFeaturesLooksUpBeans() {
         assertThat(CLASSES.stream()
@@ -151,7 +113,7 @@ class ArchitectureTest {
                                                 use -> use.getTargetClass()
                                                         .getName()
                                                         .matches(
-                                                                "jakarta.enterprise.inject.(Instance|spi.(CDI|BeanManager))|io.quarkus.arc.Arc")))
+                                                                "jakarta.enterprise.inject.(Instance|spi.(CDI|BeanManager))|jakarta.inject.Provider|io.quarkus.arc.Arc")))
                         .map(JavaClass::getSimpleName))
                 .containsOnly("FeatureList");
     }
@@ -170,10 +132,11 @@ class ArchitectureTest {
         return name.startsWith(ROOT) ? name.substring(ROOT.length()).split("\\.", -1)[0] : "";
     }
 
-    /** A stage is a package of a group, with all the packages below it. */
+    /** A feature, a part of the core, or a stage in one of them, counts with all the packages below it. */
     @Test
     void noStageIsPartOfACycle() {
         slices().matching(ROOT + "(*).(*)..").should().beFreeOfCycles().check(CLASSES);
+slices().matching(ROOT + "(*).(*).(*)..").should().beFreeOfCycles().check(CLASSES);
     }
 
     @Test
@@ -195,10 +158,9 @@ class ArchitectureTest {
     void theModelOfTraefikReadsNoFileAndKnowsNoOtherPartOfTheFleet() {
         ArchRuleDefinition.noClasses()
                 .that()
-                .resideInAPackage(ROOT + "fleet.traefik.model")
-                .should()
-                .dependOnClassesThat(resideInAnyPackage(ROOT + "fleet..", "java.nio.file..")
-                        .and(resideOutsideOfPackage(ROOT + "fleet.traefik.model")))
+                .resideInAPackage(ROOT + "features.fleet.traefik.model").should()
+                .dependOnClassesThat(resideInAnyPackage(ROOT + "features.fleet..", "java.nio.file..")
+                        .and(resideOutsideOfPackage(ROOT + "features.fleet.traefik.model")))
                 .check(CLASSES);
     }
 
@@ -209,9 +171,8 @@ class ArchitectureTest {
     @Test
     void onlyRenderAndProxyFilesWriteIntoTheProxiesDirectories() {
         Stream<String> writers = CLASSES.stream()
-                .filter(type -> Set.of("fleet", "plan", "apply", "operate", "sidecar", "features")
-                        .contains(group(type)))
-                .filter(resideOutsideOfPackages(ROOT + "apply.render..", ROOT + "apply.proxyfiles.."))
+                .filter(resideInAnyPackage(ROOT + "core..", ROOT + "features.."))
+.filter(resideOutsideOfPackages(ROOT + "core.config..", ROOT + "core.health..", ROOT + "core.report..", ROOT + "features.distribution..", ROOT + "features.alerts..", ROOT + "features.outputs.render..", ROOT + "features.outputs.proxyfiles.."))
                 .filter(type -> type.getAccessesFromSelf().stream().anyMatch(isTo(WRITING)))
                 .map(JavaClass::getSimpleName);
 
@@ -235,8 +196,7 @@ class ArchitectureTest {
     @Test
     void onlyThePlannerTellsTheRulesApart() {
         assertThat(CLASSES.get(ServerStateRule.class).getFieldAccessesToSelf())
-                .extracting(access -> group(access.getOriginOwner()))
-                .containsOnly("plan");
+                .extracting(access -> access.getOriginOwner().getPackageName()).containsOnly(ROOT + "core.plan");
     }
 
     @Test
@@ -281,13 +241,13 @@ class ArchitectureTest {
         ArchRuleDefinition.noClasses()
                 .that()
                 .resideInAnyPackage(
-                        ROOT + "health.verdicts..",
-                        ROOT + "fleet.ownership..",
-                        ROOT + "fleet.holders..",
-                        ROOT + "plan..",
-                        ROOT + "apply.dns",
-                        ROOT + "report.overview",
-                        ROOT + "report.notify")
+                        ROOT + "core.health.verdicts..",
+                        ROOT + "features.fleet.ownership..",
+                        ROOT + "features.fleet.holders..",
+                        ROOT + "core.plan..",
+                        ROOT + "features.dns.records",
+                        ROOT + "core.report.overview",
+                        ROOT + "features.alerts.messages")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(

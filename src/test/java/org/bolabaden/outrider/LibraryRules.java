@@ -37,8 +37,8 @@ abstract class LibraryRules {
     @Test
     void quarkusStartsAndStopsTheSidecarAndNoOtherCommand() {
         assertThat(usersOf("io.quarkus.runtime.Quarkus")).containsExactly("cli.everyday.RunCommand");
-        assertThat(usersOf("io.quarkus.runtime.StartupEvent")).contains("sidecar.Sidecar");
-        assertThat(usersOf("io.quarkus.runtime.ShutdownEvent")).contains("sidecar.Sidecar");
+        assertThat(usersOf("io.quarkus.runtime.StartupEvent")).contains("core.sidecar.Sidecar");
+        assertThat(usersOf("io.quarkus.runtime.ShutdownEvent")).contains("core.sidecar.Sidecar");
     }
 
     /**
@@ -80,9 +80,9 @@ abstract class LibraryRules {
                 .containsExactly("support.redis.RedisConnection");
         assertThat(usersOf(ROOT + "support.redis.RedisConnection"))
                 .contains(
-                        "health.sentinel.sessions.SentinelSession",
-                        "health.sentinel.sessions.RolePollingSession",
-                        "fleet.peers.RedisPeerStore");
+                        "core.health.sentinel.sessions.SentinelSession",
+                        "core.health.sentinel.sessions.RolePollingSession",
+                        "features.fleet.peers.RedisPeerStore");
         for (String socket :
                 List.of("io.vertx.core.net.NetSocket", "java.net.Socket", "java.nio.channels.SocketChannel")) {
             assertThat(usersOf(socket))
@@ -96,10 +96,10 @@ abstract class LibraryRules {
     void onlyTheSeriesOfBackendsAndServicesGoRoundMicrometer() {
         assertThat(callersOf(ROOT + "support.observe.MetricsWriter", "sample"))
                 .containsExactly(
-                        "apply.haproxy.traffic.TrafficMetrics",
-                        "fleet.traefik.TraefikMetricsExporter",
-                        "plan.BackendStateMetrics",
-                        "report.traffic.RequestMetrics");
+                        "core.haproxy.traffic.TrafficMetrics",
+                        "features.fleet.traefik.TraefikMetricsExporter",
+                        "core.plan.BackendStateMetrics",
+                        "core.report.traffic.RequestMetrics");
         assertThat(classes.stream().filter(type -> type.isAssignableTo(io.prometheus.client.Collector.class)))
                 .isEmpty();
         assertThat(callersOf("io.prometheus.client.CollectorRegistry", "register"))
@@ -111,21 +111,21 @@ abstract class LibraryRules {
         assertThat(subscribersOf("plans"))
                 .containsExactlyInAnyOrder(
                         "features.outputs.OutputUpdateTrigger",
-                        "sidecar.HaproxyRuntimeUpdateTrigger",
+                        "core.sidecar.HaproxyRuntimeUpdateTrigger",
                         "features.outputs.ProxyFileWriteTrigger");
-        assertThat(callersOf(ROOT + "apply.haproxy.sync.HaproxyReconcileLoop", "submit"))
-                .containsExactly("sidecar.HaproxyRuntimeUpdateTrigger");
-        assertThat(callersOf(ROOT + "apply.render.OutputUpdateLoop", "submit"))
+        assertThat(callersOf(ROOT + "core.haproxy.sync.HaproxyReconcileLoop", "submit"))
+                .containsExactly("core.sidecar.HaproxyRuntimeUpdateTrigger");
+        assertThat(callersOf(ROOT + "features.outputs.render.OutputUpdateLoop", "submit"))
                 .containsExactly("features.outputs.OutputUpdateTrigger");
-        assertThat(callersOf(ROOT + "apply.proxyfiles.ProxyFileWriter", "follow"))
+        assertThat(callersOf(ROOT + "features.outputs.proxyfiles.ProxyFileWriter", "follow"))
                 .containsExactly("features.outputs.ProxyFileWriteTrigger");
     }
 
     @Test
     void whatSentinelsSayComesInByAConnector() {
         assertThat(usersOf("io.smallrye.reactive.messaging.connector.InboundConnector"))
-                .containsExactly("health.sentinel.sessions.SentinelConnector");
-        assertThat(callersOf(ROOT + "health.sentinel.PrimaryTrackingStage", "observe"))
+                .containsExactly("core.health.sentinel.sessions.SentinelConnector");
+        assertThat(callersOf(ROOT + "core.health.sentinel.PrimaryTrackingStage", "observe"))
                 .isNotEmpty()
                 .isEqualTo(subscribersOf("sentinel-signals"));
     }

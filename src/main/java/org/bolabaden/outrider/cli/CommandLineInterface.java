@@ -9,8 +9,8 @@ import org.bolabaden.outrider.cli.command.BaseCommand;
 import org.bolabaden.outrider.cli.command.GettingStartedHint;
 import org.bolabaden.outrider.cli.terminal.AnsiInjectionGuard;
 import org.bolabaden.outrider.cli.terminal.SanitizedCommandOutput;
-import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
-import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.core.config.load.ConfigurationDirectory;
+import org.bolabaden.outrider.core.config.yaml.ConfigurationException;
 import org.bolabaden.outrider.support.events.LibraryLogEventBridge;
 import picocli.CommandLine;
 

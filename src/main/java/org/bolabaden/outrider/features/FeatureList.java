@@ -4,21 +4,21 @@ import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import java.util.List;
+import org.bolabaden.outrider.core.sidecar.Feature;
+import org.bolabaden.outrider.core.sidecar.Features;
 import org.bolabaden.outrider.features.alerts.AlertsFeature;
 import org.bolabaden.outrider.features.alerts.HeartbeatFeature;
 import org.bolabaden.outrider.features.certificates.CertificatesFeature;
 import org.bolabaden.outrider.features.distribution.DistributionFeature;
 import org.bolabaden.outrider.features.dns.DnsFeature;
+import org.bolabaden.outrider.features.fleet.ContainerChecksFeature;
+import org.bolabaden.outrider.features.fleet.PeersFeature;
+import org.bolabaden.outrider.features.fleet.RoutingFeature;
 import org.bolabaden.outrider.features.frontdoor.FrontDoorFeature;
 import org.bolabaden.outrider.features.otlp.OtlpFeature;
 import org.bolabaden.outrider.features.outputs.OutputsFeature;
-import org.bolabaden.outrider.features.peers.PeersFeature;
+import org.bolabaden.outrider.features.outputs.TraefikFeature;
 import org.bolabaden.outrider.features.redeploy.RedeployFeature;
-import org.bolabaden.outrider.features.routing.ContainerChecksFeature;
-import org.bolabaden.outrider.features.routing.RoutingFeature;
-import org.bolabaden.outrider.features.traefik.TraefikFeature;
-import org.bolabaden.outrider.sidecar.Feature;
-import org.bolabaden.outrider.sidecar.Features;
 
 /** The features, in the order in which they start. They stop in reverse. */
 final class FeatureList {

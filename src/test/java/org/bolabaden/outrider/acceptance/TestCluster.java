@@ -18,9 +18,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.blackbox.Namespaces;
 import org.bolabaden.outrider.blackbox.Pki;
-import org.bolabaden.outrider.config.distribution.GitRepository;
 import org.bolabaden.outrider.endtoend.rig.Commands;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.features.distribution.git.GitRepository;
 
 /**
  * Three nodes of one {@link SetUp}, the public DNS and the CA on the internet, and the clients. The

@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.alone;
 
 import java.util.function.Predicate;
-import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
+import org.bolabaden.outrider.core.haproxy.HaproxyVersion;
 
 /** The differences from HAProxy alone that are no finding. Each has its words in docs/limits.md. */
 enum Allowed {

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.blackbox.Sidecar;
+import org.bolabaden.outrider.core.haproxy.HaproxyProcess;
 
 /** One of a round's two HAProxies. */
 final class DrawnHaproxy implements AutoCloseable {

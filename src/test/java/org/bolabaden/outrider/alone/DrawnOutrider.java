@@ -8,8 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.blackbox.Sidecar;
+import org.bolabaden.outrider.core.haproxy.HaproxyProcess;
 
 /** A round's Outrider, with its default settings. */
 final class DrawnOutrider implements AutoCloseable {

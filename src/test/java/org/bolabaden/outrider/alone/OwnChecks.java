@@ -2,7 +2,7 @@ package org.bolabaden.outrider.alone;
 
 import java.util.List;
 import java.util.stream.DoubleStream;
-import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
+import org.bolabaden.outrider.core.haproxy.HaproxyVersion;
 
 /**
  * Says what a HAProxy can have done by itself, at any phase of its health checks. The other HAProxy shows only one

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
+import org.bolabaden.outrider.core.haproxy.HaproxyVersion;
 
 /** All that a seed decides. Any fifteen seeds in a row have each mode with each HAProxy. */
 record Scenario(

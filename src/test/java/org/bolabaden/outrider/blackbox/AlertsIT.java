@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
-import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
-import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
+import org.bolabaden.outrider.core.haproxy.HaproxyProcess;
+import org.bolabaden.outrider.core.haproxy.HaproxyVersion;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
-import org.bolabaden.outrider.health.probe.TestingBind;
+import org.bolabaden.outrider.core.health.probe.TestingBind;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

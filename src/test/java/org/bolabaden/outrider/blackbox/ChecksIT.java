@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.bolabaden.outrider.health.probe.TestingCertificates;
-import org.bolabaden.outrider.health.probe.TestingHttpServer;
-import org.bolabaden.outrider.health.probe.TestingRedis;
+import org.bolabaden.outrider.core.health.probe.TestingCertificates;
+import org.bolabaden.outrider.core.health.probe.TestingHttpServer;
+import org.bolabaden.outrider.core.health.probe.TestingRedis;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;

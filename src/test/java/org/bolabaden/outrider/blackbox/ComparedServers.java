@@ -14,9 +14,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.dns.update.NamedServer;
-import org.bolabaden.outrider.health.sentinel.RedisFleet;
-import org.bolabaden.outrider.health.sentinel.RedisProcess;
+import org.bolabaden.outrider.core.health.sentinel.RedisFleet;
+import org.bolabaden.outrider.core.health.sentinel.RedisProcess;
+import org.bolabaden.outrider.features.dns.update.NamedServer;
 
 /**
  * The servers behind both HAProxies of {@link FixedKinds}: three applications, a sorry page, Redis and a name server.

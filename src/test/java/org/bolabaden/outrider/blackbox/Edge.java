@@ -8,10 +8,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
-import org.bolabaden.outrider.apply.haproxy.PatientSocket;
-import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
-import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
+import org.bolabaden.outrider.core.haproxy.HaproxyVersion;
+import org.bolabaden.outrider.core.haproxy.PatientSocket;
+import org.bolabaden.outrider.core.haproxy.socket.MasterSocket;
+import org.bolabaden.outrider.core.haproxy.socket.RuntimeSocket;
 
 /** The HAProxy of a node, with a master, running the files that the sidecar rendered. */
 final class Edge implements AutoCloseable {

@@ -13,9 +13,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.core.ThrowingRunnable;
-import org.bolabaden.outrider.apply.dns.update.NamedServer;
-import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
-import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
+import org.bolabaden.outrider.core.haproxy.HaproxyProcess;
+import org.bolabaden.outrider.core.haproxy.HaproxyVersion;
+import org.bolabaden.outrider.features.dns.update.NamedServer;
 
 /** A HAProxy with a hand-written file, its servers on loopback, and the Outriders that a test puts beside it. */
 final class FollowedFarm implements AutoCloseable {

@@ -16,11 +16,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
-import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.health.drain.Drain;
-import org.bolabaden.outrider.health.drain.DrainFile;
-import org.bolabaden.outrider.health.sentinel.decision.PrimaryStateFile;
+import org.bolabaden.outrider.core.config.values.NodeName;
+import org.bolabaden.outrider.core.haproxy.HaproxyVersion;
+import org.bolabaden.outrider.core.health.drain.Drain;
+import org.bolabaden.outrider.core.health.drain.DrainFile;
+import org.bolabaden.outrider.core.health.sentinel.decision.PrimaryStateFile;
 
 /** All that a sidecar writes, in one directory, and what it said to have written. */
 final class KeptFiles {

@@ -10,7 +10,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
 import org.awaitility.core.ThrowingRunnable;
-import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
+import org.bolabaden.outrider.features.fleet.traefik.TraefikProcess;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.awaitility.core.ThrowingRunnable;
-import org.bolabaden.outrider.apply.haproxy.PatientSocket;
+import org.bolabaden.outrider.core.haproxy.PatientSocket;
 import org.bolabaden.outrider.deployment.ManualSection;
 import org.bolabaden.outrider.endtoend.rig.HttpMessage;
 import org.bolabaden.outrider.endtoend.rig.WebServer;

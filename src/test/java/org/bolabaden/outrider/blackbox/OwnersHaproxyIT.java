@@ -6,7 +6,7 @@ import static org.bolabaden.outrider.blackbox.FollowedFarm.type;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
+import org.bolabaden.outrider.core.haproxy.HaproxyVersion;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

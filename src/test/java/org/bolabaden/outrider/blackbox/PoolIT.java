@@ -6,9 +6,9 @@ import static org.bolabaden.outrider.blackbox.FollowedFarm.soon;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.time.Instant;
-import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
-import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
-import org.bolabaden.outrider.plan.ServerPlan.Admin;
+import org.bolabaden.outrider.core.haproxy.HaproxyProcess;
+import org.bolabaden.outrider.core.haproxy.HaproxyVersion;
+import org.bolabaden.outrider.core.plan.ServerPlan.Admin;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -3,10 +3,10 @@ package org.bolabaden.outrider.blackbox;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
-import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
-import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
-import org.bolabaden.outrider.health.probe.TestingHttpServer;
+import org.bolabaden.outrider.core.haproxy.HaproxyProcess;
+import org.bolabaden.outrider.core.haproxy.HaproxyVersion;
+import org.bolabaden.outrider.core.haproxy.socket.ServerState;
+import org.bolabaden.outrider.core.health.probe.TestingHttpServer;
 
 /**
  * The followed HAProxy of {@link FollowedRecorder} and {@link ReleasedFollowedIT}. It is 2.6, which undoes nothing when

@@ -9,12 +9,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
-import org.bolabaden.outrider.health.sentinel.RedisFleet;
-import org.bolabaden.outrider.health.sentinel.RedisProcess;
-import org.bolabaden.outrider.health.sentinel.RedisSecurity;
-import org.bolabaden.outrider.health.sentinel.RespClient;
-import org.bolabaden.outrider.health.sentinel.ServerProcess;
+import org.bolabaden.outrider.core.haproxy.HaproxyVersion;
+import org.bolabaden.outrider.core.health.sentinel.RedisFleet;
+import org.bolabaden.outrider.core.health.sentinel.RedisProcess;
+import org.bolabaden.outrider.core.health.sentinel.RedisSecurity;
+import org.bolabaden.outrider.core.health.sentinel.RespClient;
+import org.bolabaden.outrider.core.health.sentinel.ServerProcess;
 
 /**
  * Three Redis servers with a password and three Sentinels without, as in the bundle, behind one Outrider and its

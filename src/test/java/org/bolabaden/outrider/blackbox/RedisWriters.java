@@ -15,9 +15,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
-import org.bolabaden.outrider.health.sentinel.RedisProcess;
-import org.bolabaden.outrider.health.sentinel.RedisSecurity;
-import org.bolabaden.outrider.health.sentinel.RespClient;
+import org.bolabaden.outrider.core.health.sentinel.RedisProcess;
+import org.bolabaden.outrider.core.health.sentinel.RedisSecurity;
+import org.bolabaden.outrider.core.health.sentinel.RespClient;
 
 /** Clients that each keep one connection, append values of their own to one list, and reconnect after an error. */
 final class RedisWriters implements AutoCloseable {

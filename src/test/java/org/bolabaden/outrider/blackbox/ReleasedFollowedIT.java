@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
+import org.bolabaden.outrider.core.haproxy.socket.ServerState;
 import org.bolabaden.outrider.released.Released;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;

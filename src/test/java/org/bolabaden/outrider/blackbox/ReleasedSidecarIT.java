@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.time.Year;
 import java.util.Comparator;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
+import org.bolabaden.outrider.core.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.released.Released;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

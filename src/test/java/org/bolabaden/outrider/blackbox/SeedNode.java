@@ -7,8 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
-import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
+import org.bolabaden.outrider.core.haproxy.HaproxyVersion;
+import org.bolabaden.outrider.features.fleet.traefik.TraefikProcess;
 
 /** One of the first user's nodes: a {@link SeedHost} with its programs. */
 final class SeedNode {

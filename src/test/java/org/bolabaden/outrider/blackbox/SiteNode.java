@@ -8,8 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
-import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
+import org.bolabaden.outrider.core.haproxy.HaproxyVersion;
+import org.bolabaden.outrider.features.fleet.traefik.TraefikProcess;
 
 /** A sidecar with an edge for HTTP and HTTPS: a Traefik, or a HAProxy of some release. */
 final class SiteNode implements AutoCloseable {

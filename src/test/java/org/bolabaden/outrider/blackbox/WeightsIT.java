@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.awaitility.core.ThrowingRunnable;
-import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
+import org.bolabaden.outrider.core.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.endtoend.rig.QueuedApplication;
 import org.bolabaden.outrider.endtoend.rig.Regulars;
 import org.junit.jupiter.api.AfterEach;

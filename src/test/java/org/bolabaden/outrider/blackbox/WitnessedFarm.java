@@ -18,8 +18,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
-import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
+import org.bolabaden.outrider.core.haproxy.HaproxyProcess;
+import org.bolabaden.outrider.core.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.support.http.PlainHttpServer;
 
 /**

@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.traefik.model.ApiConfigParser;
-import org.bolabaden.outrider.fleet.traefik.model.LabelConfigParser;
-import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
+import org.bolabaden.outrider.core.config.values.NodeName;
+import org.bolabaden.outrider.features.fleet.traefik.model.ApiConfigParser;
+import org.bolabaden.outrider.features.fleet.traefik.model.LabelConfigParser;
+import org.bolabaden.outrider.features.fleet.traefik.model.TraefikConfigTree;
 
 /**
  * A container of a case, as Docker and Traefik list it.

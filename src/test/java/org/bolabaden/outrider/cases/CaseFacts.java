@@ -10,21 +10,21 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.traefik.model.LabelConfigParser;
-import org.bolabaden.outrider.fleet.traefik.model.Rule;
-import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
-import org.bolabaden.outrider.health.drain.Drain;
-import org.bolabaden.outrider.health.drain.DrainPurpose;
-import org.bolabaden.outrider.health.drain.DrainTarget;
-import org.bolabaden.outrider.health.drain.Drains;
-import org.bolabaden.outrider.health.drain.MaintenancePageSettings;
-import org.bolabaden.outrider.health.probe.FailureReason;
-import org.bolabaden.outrider.health.sentinel.decision.Primary;
+import org.bolabaden.outrider.core.config.Backend;
+import org.bolabaden.outrider.core.config.Service;
+import org.bolabaden.outrider.core.config.values.BackendId;
+import org.bolabaden.outrider.core.config.values.NodeName;
+import org.bolabaden.outrider.core.config.values.ServiceName;
+import org.bolabaden.outrider.core.health.drain.Drain;
+import org.bolabaden.outrider.core.health.drain.DrainPurpose;
+import org.bolabaden.outrider.core.health.drain.DrainTarget;
+import org.bolabaden.outrider.core.health.drain.Drains;
+import org.bolabaden.outrider.core.health.drain.MaintenancePageSettings;
+import org.bolabaden.outrider.core.health.probe.FailureReason;
+import org.bolabaden.outrider.core.health.sentinel.decision.Primary;
+import org.bolabaden.outrider.features.fleet.traefik.model.LabelConfigParser;
+import org.bolabaden.outrider.features.fleet.traefik.model.Rule;
+import org.bolabaden.outrider.features.fleet.traefik.model.TraefikConfigTree;
 
 /** What the steps of a case's facts.yaml have said so far. */
 final class CaseFacts {

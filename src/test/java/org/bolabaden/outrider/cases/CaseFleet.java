@@ -7,16 +7,16 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.bolabaden.outrider.apply.render.engine.RenderLimits;
-import org.bolabaden.outrider.apply.render.engine.Renderer;
-import org.bolabaden.outrider.apply.render.engine.TemplateException;
-import org.bolabaden.outrider.apply.render.model.TemplateModel;
-import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
-import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
-import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
+import org.bolabaden.outrider.core.config.settings.NodeSettings;
+import org.bolabaden.outrider.core.config.values.NodeName;
+import org.bolabaden.outrider.core.config.yaml.ConfigurationException;
+import org.bolabaden.outrider.features.fleet.traefik.model.FileConfigParser;
+import org.bolabaden.outrider.features.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.features.fleet.traefik.model.TraefikConfigTree;
+import org.bolabaden.outrider.features.outputs.render.engine.RenderLimits;
+import org.bolabaden.outrider.features.outputs.render.engine.Renderer;
+import org.bolabaden.outrider.features.outputs.render.engine.TemplateException;
+import org.bolabaden.outrider.features.outputs.render.model.TemplateModel;
 
 /** Plays the steps of a case on all its nodes, and collects what node1 then writes and says. */
 final class CaseFleet {

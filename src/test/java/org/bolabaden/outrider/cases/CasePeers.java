@@ -10,17 +10,17 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeResult;
-import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
-import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
-import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
-import org.bolabaden.outrider.fleet.discovery.connectivity.PassthroughPortProber;
-import org.bolabaden.outrider.fleet.holders.PeerHolderReports;
-import org.bolabaden.outrider.fleet.routing.FleetRoutingInput;
-import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
-import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
+import org.bolabaden.outrider.core.config.routes.EntryPointScheme;
+import org.bolabaden.outrider.core.config.values.NodeName;
+import org.bolabaden.outrider.features.fleet.discovery.connectivity.HopProbeResult;
+import org.bolabaden.outrider.features.fleet.discovery.connectivity.HopProbeSnapshot;
+import org.bolabaden.outrider.features.fleet.discovery.connectivity.NodeEntryPoint;
+import org.bolabaden.outrider.features.fleet.discovery.connectivity.NodeLinkReport;
+import org.bolabaden.outrider.features.fleet.discovery.connectivity.PassthroughPortProber;
+import org.bolabaden.outrider.features.fleet.holders.PeerHolderReports;
+import org.bolabaden.outrider.features.fleet.routing.FleetRoutingInput;
+import org.bolabaden.outrider.features.fleet.routing.reports.LatestPeerReports;
+import org.bolabaden.outrider.features.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /** What a node of a case knows of the others. Every link works, and a dead node's last report stays. */

@@ -3,9 +3,9 @@ package org.bolabaden.outrider.cases;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.bolabaden.outrider.apply.render.engine.PerServiceRenderedTextCache;
-import org.bolabaden.outrider.apply.render.engine.Renderer;
-import org.bolabaden.outrider.apply.render.model.TemplateModel;
+import org.bolabaden.outrider.features.outputs.render.engine.PerServiceRenderedTextCache;
+import org.bolabaden.outrider.features.outputs.render.engine.Renderer;
+import org.bolabaden.outrider.features.outputs.render.model.TemplateModel;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

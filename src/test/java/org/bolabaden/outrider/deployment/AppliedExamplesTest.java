@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.edit.HostLocalAddresses;
+import org.bolabaden.outrider.cli.edit.HostLocalAddresses;
 import org.junit.jupiter.api.Test;
 
 class AppliedExamplesTest {

@@ -19,7 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
+import org.bolabaden.outrider.features.fleet.traefik.TraefikProcess;
 import org.bolabaden.outrider.support.process.FreePorts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;

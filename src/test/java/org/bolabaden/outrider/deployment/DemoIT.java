@@ -18,7 +18,7 @@ import org.bolabaden.outrider.blackbox.Chromium;
 import org.bolabaden.outrider.blackbox.Debian;
 import org.bolabaden.outrider.blackbox.InternalErrors;
 import org.bolabaden.outrider.blackbox.PageReader;
-import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
+import org.bolabaden.outrider.features.fleet.traefik.TraefikProcess;
 import org.bolabaden.outrider.support.process.Programs;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import org.bolabaden.outrider.config.registry.edit.TraefikEntryPoints;
+import org.bolabaden.outrider.cli.edit.TraefikEntryPoints;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

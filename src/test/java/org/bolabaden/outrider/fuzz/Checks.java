@@ -7,12 +7,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.apply.render.engine.Renderer;
-import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
-import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.load.GeneratedRegistries;
-import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.core.config.Registry;
+import org.bolabaden.outrider.core.config.load.GeneratedRegistries;
+import org.bolabaden.outrider.core.config.settings.NodeSettings;
+import org.bolabaden.outrider.core.plan.Plan;
+import org.bolabaden.outrider.features.outputs.render.engine.Renderer;
+import org.bolabaden.outrider.features.outputs.render.model.TemplateModelBuilder;
 import org.bolabaden.outrider.support.process.ProcessRunner;
 import org.bolabaden.outrider.support.process.Programs;
 

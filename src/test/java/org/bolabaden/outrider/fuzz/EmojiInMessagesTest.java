@@ -3,8 +3,8 @@ package org.bolabaden.outrider.fuzz;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
-import org.bolabaden.outrider.config.registry.yaml.SourcePosition;
+import org.bolabaden.outrider.core.config.yaml.ErrorCollector;
+import org.bolabaden.outrider.core.config.yaml.SourcePosition;
 import org.bolabaden.outrider.support.observe.ProgramOutputRedactor;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -3,22 +3,22 @@ package org.bolabaden.outrider.fuzz;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.bolabaden.outrider.apply.certificates.HostileCertificates;
-import org.bolabaden.outrider.apply.dns.update.HostileProviders;
-import org.bolabaden.outrider.apply.haproxy.socket.HostileReplies;
-import org.bolabaden.outrider.apply.render.HostileTemplates;
 import org.bolabaden.outrider.cli.importing.HostileImports;
-import org.bolabaden.outrider.config.distribution.HostileRepositories;
-import org.bolabaden.outrider.config.registry.running.HostileFiles;
-import org.bolabaden.outrider.fleet.peers.HostilePeers;
-import org.bolabaden.outrider.fleet.peers.HostileStores;
-import org.bolabaden.outrider.fleet.traefik.HostileTraefik;
-import org.bolabaden.outrider.health.drain.HostileDrains;
-import org.bolabaden.outrider.health.probe.engine.HostileResponses;
-import org.bolabaden.outrider.health.sentinel.HostileSentinels;
-import org.bolabaden.outrider.report.api.HostileRequests;
-import org.bolabaden.outrider.report.notify.send.HostileReceivers;
-import org.bolabaden.outrider.report.otlp.HostileHeaders;
+import org.bolabaden.outrider.core.config.running.HostileFiles;
+import org.bolabaden.outrider.core.haproxy.socket.HostileReplies;
+import org.bolabaden.outrider.core.health.drain.HostileDrains;
+import org.bolabaden.outrider.core.health.probe.engine.HostileResponses;
+import org.bolabaden.outrider.core.health.sentinel.HostileSentinels;
+import org.bolabaden.outrider.core.report.api.HostileRequests;
+import org.bolabaden.outrider.features.alerts.send.HostileReceivers;
+import org.bolabaden.outrider.features.certificates.store.HostileCertificates;
+import org.bolabaden.outrider.features.distribution.git.HostileRepositories;
+import org.bolabaden.outrider.features.dns.update.HostileProviders;
+import org.bolabaden.outrider.features.fleet.peers.HostilePeers;
+import org.bolabaden.outrider.features.fleet.peers.HostileStores;
+import org.bolabaden.outrider.features.fleet.traefik.HostileTraefik;
+import org.bolabaden.outrider.features.otlp.export.HostileHeaders;
+import org.bolabaden.outrider.features.outputs.render.HostileTemplates;
 
 /** Every parser that meets bytes from outside; a new one is to be added to the list of its package. */
 final class Targets {

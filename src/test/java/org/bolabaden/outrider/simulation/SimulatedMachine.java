@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.bolabaden.outrider.apply.haproxy.sync.SimulatedDriver;
-import org.bolabaden.outrider.apply.render.check.CandidateOutput;
-import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.health.probe.ProbeResult;
-import org.bolabaden.outrider.health.sentinel.decision.Primary;
+import org.bolabaden.outrider.core.config.Backend;
+import org.bolabaden.outrider.core.config.values.BackendId;
+import org.bolabaden.outrider.core.config.values.ServiceName;
+import org.bolabaden.outrider.core.haproxy.sync.SimulatedDriver;
+import org.bolabaden.outrider.core.health.probe.ProbeResult;
+import org.bolabaden.outrider.core.health.sentinel.decision.Primary;
+import org.bolabaden.outrider.features.outputs.render.check.CandidateOutput;
 import org.bolabaden.outrider.support.events.EventSink;
 
 /** What a sidecar's process has of the world around it. After its end nothing of this works any more. */

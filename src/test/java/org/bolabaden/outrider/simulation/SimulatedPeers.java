@@ -6,18 +6,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.config.registry.PeerList;
-import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.peers.NodeReport;
-import org.bolabaden.outrider.fleet.peers.NodeReportJson;
-import org.bolabaden.outrider.fleet.peers.PeerEvents;
-import org.bolabaden.outrider.fleet.peers.PeerReportTracker;
-import org.bolabaden.outrider.fleet.peers.PeerReportsFile;
-import org.bolabaden.outrider.fleet.peers.Peers;
-import org.bolabaden.outrider.health.drain.DrainId;
-import org.bolabaden.outrider.health.drain.Drains;
-import org.bolabaden.outrider.health.drain.PeerDrainSupplier;
+import org.bolabaden.outrider.core.config.Configuration;
+import org.bolabaden.outrider.core.config.PeerList;
+import org.bolabaden.outrider.core.config.values.NodeName;
+import org.bolabaden.outrider.core.health.drain.DrainId;
+import org.bolabaden.outrider.core.health.drain.Drains;
+import org.bolabaden.outrider.core.health.drain.PeerDrainSupplier;
+import org.bolabaden.outrider.features.fleet.peers.NodeReport;
+import org.bolabaden.outrider.features.fleet.peers.NodeReportJson;
+import org.bolabaden.outrider.features.fleet.peers.PeerEvents;
+import org.bolabaden.outrider.features.fleet.peers.PeerReportTracker;
+import org.bolabaden.outrider.features.fleet.peers.PeerReportsFile;
+import org.bolabaden.outrider.features.fleet.peers.Peers;
 
 /** What a simulated sidecar knows of the others, as {@link PeerReportTracker} keeps it. */
 public final class SimulatedPeers implements PeerDrainSupplier {

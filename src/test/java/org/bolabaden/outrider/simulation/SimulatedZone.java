@@ -5,12 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.function.BooleanSupplier;
-import org.bolabaden.outrider.apply.dns.RecordOwnerComment;
-import org.bolabaden.outrider.apply.dns.ZoneChange;
-import org.bolabaden.outrider.apply.dns.ZoneRecord;
-import org.bolabaden.outrider.apply.dns.update.DnsZoneClient;
-import org.bolabaden.outrider.apply.dns.update.ZoneException;
-import org.bolabaden.outrider.apply.dns.update.ZoneFaults;
+import org.bolabaden.outrider.features.dns.records.RecordOwnerComment;
+import org.bolabaden.outrider.features.dns.records.ZoneChange;
+import org.bolabaden.outrider.features.dns.records.ZoneRecord;
+import org.bolabaden.outrider.features.dns.update.DnsZoneClient;
+import org.bolabaden.outrider.features.dns.update.ZoneException;
+import org.bolabaden.outrider.features.dns.update.ZoneFaults;
 import org.bolabaden.outrider.simulation.disk.ProcessEnded;
 
 /** A zone that all nodes share and that cannot be locked. What a call does it does at one moment of the call's time. */

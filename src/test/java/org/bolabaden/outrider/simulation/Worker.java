@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
+import org.bolabaden.outrider.core.haproxy.socket.ServerRef;
 
 /** One worker of HAProxy: its servers, its sessions, and what its runtime API answers. */
 final class Worker {

@@ -4,8 +4,8 @@ import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.ChangeReport;
 import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
 import org.bolabaden.outrider.cli.text.RedisPrimaryText;
-import org.bolabaden.outrider.report.api.json.PrimaryJson;
-import org.bolabaden.outrider.report.api.json.ServiceJson;
+import org.bolabaden.outrider.core.report.api.json.PrimaryJson;
+import org.bolabaden.outrider.core.report.api.json.ServiceJson;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

@@ -3,8 +3,8 @@ package org.bolabaden.outrider.cli.change;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.health.drain.DrainPurpose;
-import org.bolabaden.outrider.report.api.json.DrainsJson;
+import org.bolabaden.outrider.core.health.drain.DrainPurpose;
+import org.bolabaden.outrider.core.report.api.json.DrainsJson;
 
 /**
  * The sites of a redeploy that have the maintenance page when it begins. Their requests need no hold. Pure.

@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.docker.ContainerRun;
-import org.bolabaden.outrider.fleet.docker.ContainerState;
-import org.bolabaden.outrider.fleet.docker.ContainerSummary;
+import org.bolabaden.outrider.features.fleet.docker.ContainerRun;
+import org.bolabaden.outrider.features.fleet.docker.ContainerState;
+import org.bolabaden.outrider.features.fleet.docker.ContainerSummary;
 
 /**
  * What a redeployment's command has done to its containers. Pure.

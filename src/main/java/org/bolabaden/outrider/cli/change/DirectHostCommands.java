@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.terminal.Terminal;
-import org.bolabaden.outrider.fleet.docker.ContainerRun;
+import org.bolabaden.outrider.features.fleet.docker.ContainerRun;
 import org.bolabaden.outrider.support.observe.PrintableText;
 import org.bolabaden.outrider.support.process.ProcessRunner;
 

@@ -4,10 +4,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.health.drain.DrainPurpose;
-import org.bolabaden.outrider.health.drain.FailedRelease;
-import org.bolabaden.outrider.report.api.json.DrainsJson;
+import org.bolabaden.outrider.core.config.values.NodeName;
+import org.bolabaden.outrider.core.health.drain.DrainPurpose;
+import org.bolabaden.outrider.core.health.drain.FailedRelease;
+import org.bolabaden.outrider.core.report.api.json.DrainsJson;
 
 /**
  * The drains that failed or interrupted redeployments have left on this node. They outlast a container that has

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.cli.change;
 import java.util.Collection;
 import java.util.Map;
 import java.util.function.ToLongFunction;
-import org.bolabaden.outrider.features.traefik.LocalCopies.Tally;
+import org.bolabaden.outrider.features.fleet.LocalCopies.Tally;
 import org.bolabaden.outrider.support.observe.Traffic;
 
 /**

@@ -14,11 +14,11 @@ import java.util.Set;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.terminal.ProgressSpinner;
 import org.bolabaden.outrider.cli.terminal.Terminal;
-import org.bolabaden.outrider.config.registry.yaml.DurationText;
+import org.bolabaden.outrider.core.config.yaml.DurationText;
+import org.bolabaden.outrider.core.health.drain.SiteHold;
+import org.bolabaden.outrider.features.fleet.LocalCopies;
+import org.bolabaden.outrider.features.fleet.docker.ContainerRun;
 import org.bolabaden.outrider.features.redeploy.RedeploysResource;
-import org.bolabaden.outrider.features.traefik.LocalCopies;
-import org.bolabaden.outrider.fleet.docker.ContainerRun;
-import org.bolabaden.outrider.health.drain.SiteHold;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.time.Deadline;
 

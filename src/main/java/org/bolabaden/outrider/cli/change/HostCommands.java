@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.cli.change;
 
 import java.io.IOException;
-import org.bolabaden.outrider.fleet.docker.ContainerRun;
+import org.bolabaden.outrider.features.fleet.docker.ContainerRun;
 
 /** What a redeploy has done where Docker's command is. The output goes to the terminal alone, since it may have secrets. */
 interface HostCommands {

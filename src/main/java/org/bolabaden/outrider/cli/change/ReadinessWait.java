@@ -15,12 +15,12 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.client.SidecarClient;
+import org.bolabaden.outrider.core.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.core.report.api.json.ServiceJson;
+import org.bolabaden.outrider.features.fleet.docker.Container;
+import org.bolabaden.outrider.features.fleet.docker.ContainerRun;
+import org.bolabaden.outrider.features.fleet.traefik.model.SiteTitle;
 import org.bolabaden.outrider.features.redeploy.CopiesResource;
-import org.bolabaden.outrider.fleet.docker.Container;
-import org.bolabaden.outrider.fleet.docker.ContainerRun;
-import org.bolabaden.outrider.fleet.traefik.model.SiteTitle;
-import org.bolabaden.outrider.health.verdicts.BackendVerdict;
-import org.bolabaden.outrider.report.api.json.ServiceJson;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**

@@ -16,11 +16,11 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.text.RedisPrimaryText;
-import org.bolabaden.outrider.fleet.docker.Container;
-import org.bolabaden.outrider.fleet.traefik.model.Rule;
-import org.bolabaden.outrider.fleet.traefik.model.SiteTitle;
-import org.bolabaden.outrider.report.api.json.DiscoveredRoutesJson;
-import org.bolabaden.outrider.report.api.json.ServiceJson;
+import org.bolabaden.outrider.core.report.api.json.DiscoveredRoutesJson;
+import org.bolabaden.outrider.core.report.api.json.ServiceJson;
+import org.bolabaden.outrider.features.fleet.docker.Container;
+import org.bolabaden.outrider.features.fleet.traefik.model.Rule;
+import org.bolabaden.outrider.features.fleet.traefik.model.SiteTitle;
 
 /**
  * The local backends that are unavailable while containers are replaced, across all services that they serve.

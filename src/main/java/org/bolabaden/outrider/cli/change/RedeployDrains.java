@@ -19,10 +19,10 @@ import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.terminal.ProgressSpinner;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.cli.text.DrainText;
-import org.bolabaden.outrider.health.drain.DrainPurpose;
-import org.bolabaden.outrider.health.drain.FailedRelease;
-import org.bolabaden.outrider.report.api.json.DrainsJson.Drain;
-import org.bolabaden.outrider.report.api.json.ServiceJson;
+import org.bolabaden.outrider.core.health.drain.DrainPurpose;
+import org.bolabaden.outrider.core.health.drain.FailedRelease;
+import org.bolabaden.outrider.core.report.api.json.DrainsJson.Drain;
+import org.bolabaden.outrider.core.report.api.json.ServiceJson;
 import org.bolabaden.outrider.support.json.JsonRecordCodec;
 import org.bolabaden.outrider.support.time.Deadline;
 

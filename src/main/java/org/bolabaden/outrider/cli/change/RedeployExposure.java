@@ -6,12 +6,12 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.docker.Container;
-import org.bolabaden.outrider.fleet.docker.LabelDeclaredRouter;
-import org.bolabaden.outrider.fleet.traefik.model.Protocol;
-import org.bolabaden.outrider.fleet.traefik.model.Rule;
-import org.bolabaden.outrider.fleet.traefik.model.SiteTitle;
-import org.bolabaden.outrider.report.api.json.DiscoveredRoutesJson;
+import org.bolabaden.outrider.core.report.api.json.DiscoveredRoutesJson;
+import org.bolabaden.outrider.features.fleet.docker.Container;
+import org.bolabaden.outrider.features.fleet.docker.LabelDeclaredRouter;
+import org.bolabaden.outrider.features.fleet.traefik.model.Protocol;
+import org.bolabaden.outrider.features.fleet.traefik.model.Rule;
+import org.bolabaden.outrider.features.fleet.traefik.model.SiteTitle;
 import org.bolabaden.outrider.support.names.HostName;
 
 /**

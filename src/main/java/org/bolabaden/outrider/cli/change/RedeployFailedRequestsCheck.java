@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.terminal.ProgressSpinner;
 import org.bolabaden.outrider.cli.terminal.Terminal;
-import org.bolabaden.outrider.features.traefik.LocalCopies;
-import org.bolabaden.outrider.report.api.json.ServiceJson;
+import org.bolabaden.outrider.core.report.api.json.ServiceJson;
+import org.bolabaden.outrider.features.fleet.LocalCopies;
 import org.bolabaden.outrider.support.observe.Traffic;
 
 /** Watches the counters of this node's proxies during a redeployment, and tells the operator of the clients that have failed. */

@@ -9,9 +9,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.client.ApiJsonMapper;
 import org.bolabaden.outrider.cli.client.SidecarClient;
+import org.bolabaden.outrider.features.fleet.LocalCopies;
 import org.bolabaden.outrider.features.redeploy.RedeployHolds;
 import org.bolabaden.outrider.features.redeploy.RedeploysResource;
-import org.bolabaden.outrider.features.traefik.LocalCopies;
 
 /**
  * A redeploy's lock and hold in the sidecar. A thread renews them until this is closed, so that they end if the program

@@ -9,12 +9,12 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.change.RedeployExposure.Unheld;
 import org.bolabaden.outrider.cli.client.SidecarClient;
-import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.fleet.docker.Container;
-import org.bolabaden.outrider.fleet.docker.DockerApi;
-import org.bolabaden.outrider.report.api.json.DiscoveredRoutesJson;
-import org.bolabaden.outrider.report.api.json.DrainsJson;
-import org.bolabaden.outrider.report.api.json.ServiceJson;
+import org.bolabaden.outrider.core.config.settings.NodeSettings;
+import org.bolabaden.outrider.core.report.api.json.DiscoveredRoutesJson;
+import org.bolabaden.outrider.core.report.api.json.DrainsJson;
+import org.bolabaden.outrider.core.report.api.json.ServiceJson;
+import org.bolabaden.outrider.features.fleet.docker.Container;
+import org.bolabaden.outrider.features.fleet.docker.DockerApi;
 
 /**
  * What one redeploy covers, and how each of its services is protected.

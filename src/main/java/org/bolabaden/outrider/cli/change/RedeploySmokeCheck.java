@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.cli.client.SidecarClient;
+import org.bolabaden.outrider.core.report.api.json.ServiceJson;
 import org.bolabaden.outrider.features.redeploy.CopiesResource;
-import org.bolabaden.outrider.report.api.json.ServiceJson;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**

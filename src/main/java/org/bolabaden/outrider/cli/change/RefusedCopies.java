@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.cli.client.SidecarClient;
-import org.bolabaden.outrider.report.api.json.OverviewJson;
+import org.bolabaden.outrider.core.report.api.json.OverviewJson;
 import org.bolabaden.outrider.support.events.CauseKind;
 
 /** Asks the sidecar whether it keeps the clients from a container, which would otherwise seem to be absent. */

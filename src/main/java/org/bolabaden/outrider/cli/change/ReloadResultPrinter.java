@@ -14,10 +14,10 @@ import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.BaseCommand;
 import org.bolabaden.outrider.cli.offline.OfflinePlan;
 import org.bolabaden.outrider.cli.terminal.Terminal;
+import org.bolabaden.outrider.core.report.api.json.StatusJson;
+import org.bolabaden.outrider.core.report.api.json.StatusJson.Output;
+import org.bolabaden.outrider.core.report.api.json.StatusJson.RegistryStatus;
 import org.bolabaden.outrider.features.outputs.OutputsFeature;
-import org.bolabaden.outrider.report.api.json.StatusJson;
-import org.bolabaden.outrider.report.api.json.StatusJson.Output;
-import org.bolabaden.outrider.report.api.json.StatusJson.RegistryStatus;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**

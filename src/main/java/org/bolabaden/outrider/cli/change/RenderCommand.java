@@ -1,13 +1,13 @@
 package org.bolabaden.outrider.cli.change;
 
 import java.util.List;
-import org.bolabaden.outrider.apply.render.OutputUpdater;
-import org.bolabaden.outrider.apply.render.RenderPreview;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
 import org.bolabaden.outrider.cli.offline.OfflinePlan;
 import org.bolabaden.outrider.cli.terminal.ProgressSpinner;
 import org.bolabaden.outrider.cli.terminal.Terminal;
+import org.bolabaden.outrider.features.outputs.render.OutputUpdater;
+import org.bolabaden.outrider.features.outputs.render.RenderPreview;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

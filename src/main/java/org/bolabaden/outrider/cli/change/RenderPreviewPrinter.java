@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.render.RenderPreview;
 import org.bolabaden.outrider.cli.terminal.Terminal;
+import org.bolabaden.outrider.features.outputs.render.RenderPreview;
 import org.bolabaden.outrider.support.observe.TraefikRuleRedactor;
 
 /** Prints the files that would be written, or their differences from the files on disk. */

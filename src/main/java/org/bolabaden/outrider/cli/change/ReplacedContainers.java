@@ -8,12 +8,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
-import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.fleet.docker.Container;
-import org.bolabaden.outrider.fleet.docker.ContainerRun;
-import org.bolabaden.outrider.fleet.docker.DockerApi;
-import org.bolabaden.outrider.fleet.docker.LabelDeclaredRouter;
+import org.bolabaden.outrider.core.config.settings.DiscoverySettings;
+import org.bolabaden.outrider.core.config.settings.NodeSettings;
+import org.bolabaden.outrider.features.fleet.docker.Container;
+import org.bolabaden.outrider.features.fleet.docker.ContainerRun;
+import org.bolabaden.outrider.features.fleet.docker.DockerApi;
+import org.bolabaden.outrider.features.fleet.docker.LabelDeclaredRouter;
 
 /**
  * The containers that a redeployment replaces. A Compose service name does not identify them: many projects have a

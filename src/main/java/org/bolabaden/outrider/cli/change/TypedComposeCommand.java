@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.docker.Container;
+import org.bolabaden.outrider.features.fleet.docker.Container;
 
 /**
  * Finds the Compose project that a command means, among those that have containers. It follows Compose: a name that is

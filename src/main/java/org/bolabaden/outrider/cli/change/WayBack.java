@@ -13,9 +13,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.fleet.docker.ContainerRun;
-import org.bolabaden.outrider.fleet.docker.ContainerSummary;
-import org.bolabaden.outrider.fleet.docker.DockerApi;
+import org.bolabaden.outrider.features.fleet.docker.ContainerRun;
+import org.bolabaden.outrider.features.fleet.docker.ContainerSummary;
+import org.bolabaden.outrider.features.fleet.docker.DockerApi;
 import org.bolabaden.outrider.support.json.JsonTrees;
 
 /**

@@ -5,7 +5,7 @@ import java.util.Scanner;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.bolabaden.outrider.cli.terminal.Terminal;
-import org.bolabaden.outrider.fleet.docker.ContainerRun;
+import org.bolabaden.outrider.features.fleet.docker.ContainerRun;
 
 /**
  * Asks the installer's wrapper, {@code helm-free-deploy/outrider/command.in}, since Outrider's own container may not use

@@ -3,8 +3,8 @@ package org.bolabaden.outrider.cli.checktraefik;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
-import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
+import org.bolabaden.outrider.features.fleet.traefik.model.EntryPoint;
+import org.bolabaden.outrider.features.fleet.traefik.model.TraefikConfigTree;
 
 /**
  * Traefik's certificate resolvers. In a fleet the CA may ask any node, and each node needs certificates for the others'

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.docker.Container.Port;
-import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
+import org.bolabaden.outrider.features.fleet.docker.Container.Port;
+import org.bolabaden.outrider.features.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.support.names.HostName;
 
 /**

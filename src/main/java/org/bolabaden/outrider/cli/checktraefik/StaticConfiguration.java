@@ -11,11 +11,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.docker.FileInContainer;
-import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
-import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
-import org.bolabaden.outrider.fleet.traefik.model.LabelConfigParser;
-import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
+import org.bolabaden.outrider.features.fleet.docker.FileInContainer;
+import org.bolabaden.outrider.features.fleet.traefik.model.EntryPoint;
+import org.bolabaden.outrider.features.fleet.traefik.model.FileConfigParser;
+import org.bolabaden.outrider.features.fleet.traefik.model.LabelConfigParser;
+import org.bolabaden.outrider.features.fleet.traefik.model.TraefikConfigTree;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**

@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
-import org.bolabaden.outrider.fleet.docker.Container.Port;
-import org.bolabaden.outrider.fleet.docker.TraefikStaticConfigSources;
+import org.bolabaden.outrider.core.config.settings.TraefikVersion;
+import org.bolabaden.outrider.features.fleet.docker.Container.Port;
+import org.bolabaden.outrider.features.fleet.docker.TraefikStaticConfigSources;
 
 /** A running container, as {@code docker inspect} describes it. */
 record TraefikContainer(JsonNode inspected) {

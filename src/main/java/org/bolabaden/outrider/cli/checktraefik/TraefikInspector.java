@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
-import org.bolabaden.outrider.fleet.docker.DockerInspection;
-import org.bolabaden.outrider.fleet.traefik.TraefikApi;
-import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
+import org.bolabaden.outrider.core.config.settings.TraefikVersion;
+import org.bolabaden.outrider.features.fleet.docker.DockerInspection;
+import org.bolabaden.outrider.features.fleet.traefik.TraefikApi;
+import org.bolabaden.outrider.features.fleet.traefik.model.EntryPoint;
 
 /** Inspects the user's own Traefik container on this host, for {@code outrider check-traefik}. */
 public record TraefikInspector(DockerInspection docker) {

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
-import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
+import org.bolabaden.outrider.core.config.settings.TraefikVersion;
+import org.bolabaden.outrider.features.fleet.traefik.model.EntryPoint;
 
 /** What one Traefik lacks to be a node's, and how Outrider has to be set up beside it. */
 public final class TraefikRequirements {

@@ -3,8 +3,8 @@ package org.bolabaden.outrider.cli.checktraefik;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.values.AddressRange;
-import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
+import org.bolabaden.outrider.core.config.values.AddressRange;
+import org.bolabaden.outrider.features.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.support.names.HostName;
 
 /**

@@ -7,8 +7,8 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
-import org.bolabaden.outrider.config.registry.LocalInterfaceAddresses;
-import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.core.config.LocalInterfaceAddresses;
+import org.bolabaden.outrider.core.config.settings.NodeSettings;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.tls.PemFiles;
 

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.client.ApiJsonMapper;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.terminal.Terminal;
-import org.bolabaden.outrider.features.peers.ChangeOutcome;
+import org.bolabaden.outrider.features.fleet.ChangeOutcome;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**

@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.function.Consumer;
 import org.bolabaden.outrider.cli.client.ApiJsonMapper;
 import org.bolabaden.outrider.cli.terminal.Terminal;
-import org.bolabaden.outrider.config.registry.yaml.DurationText;
+import org.bolabaden.outrider.core.config.yaml.DurationText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
-import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
-import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
+import org.bolabaden.outrider.core.haproxy.socket.ActualState;
+import org.bolabaden.outrider.core.haproxy.socket.RuntimeSocket;
+import org.bolabaden.outrider.core.haproxy.socket.ServerState;
 import org.bolabaden.outrider.support.json.JsonTrees;
 
 /** Reads what one node's Outrider and HAProxy say. A result is empty while they do not say it, or do not answer. */

@@ -8,9 +8,9 @@ import java.util.Optional;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.cli.text.DrainText;
-import org.bolabaden.outrider.health.drain.DrainPurpose;
-import org.bolabaden.outrider.report.api.json.DrainsJson;
-import org.bolabaden.outrider.report.api.json.DrainsJson.Drain;
+import org.bolabaden.outrider.core.health.drain.DrainPurpose;
+import org.bolabaden.outrider.core.report.api.json.DrainsJson;
+import org.bolabaden.outrider.core.report.api.json.DrainsJson.Drain;
 
 /**
  * Waits until a drained target has no sessions left, and shows the progress. A terminal gets one line that is updated;

@@ -3,9 +3,9 @@ package org.bolabaden.outrider.cli.everyday;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.cli.offline.SidecarHaproxySocketLookup;
-import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
-import org.bolabaden.outrider.config.registry.yaml.ConfigurationError;
-import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.core.config.load.ConfigurationDirectory;
+import org.bolabaden.outrider.core.config.yaml.ConfigurationError;
+import org.bolabaden.outrider.core.config.yaml.ConfigurationException;
 
 /** Lets {@code lint} check a services.yaml that is written for {@code run --haproxy}, while no such sidecar runs. */
 final class FollowedEntriesLint {

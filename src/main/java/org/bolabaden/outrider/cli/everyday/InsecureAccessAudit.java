@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
-import org.bolabaden.outrider.config.registry.load.warnings.InsecureAccessWarnings;
-import org.bolabaden.outrider.config.registry.settings.DistributionSettings;
-import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.core.config.Registry;
+import org.bolabaden.outrider.core.config.load.ConfigurationDirectory;
+import org.bolabaden.outrider.core.config.load.warnings.InsecureAccessWarnings;
+import org.bolabaden.outrider.core.config.settings.DistributionSettings;
+import org.bolabaden.outrider.core.config.settings.NodeSettings;
+import org.bolabaden.outrider.core.config.yaml.ConfigurationException;
 import org.bolabaden.outrider.support.secret.FileOwnership;
 import org.bolabaden.outrider.support.secret.PathWritableByOtherUsers;
 

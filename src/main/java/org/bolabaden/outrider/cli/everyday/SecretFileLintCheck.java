@@ -8,9 +8,9 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.load.warnings.SecretFilePaths;
-import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.core.config.Registry;
+import org.bolabaden.outrider.core.config.load.warnings.SecretFilePaths;
+import org.bolabaden.outrider.core.config.settings.NodeSettings;
 import org.bolabaden.outrider.support.secret.SecretFile;
 import org.bolabaden.outrider.support.secret.SecretWarnings;
 

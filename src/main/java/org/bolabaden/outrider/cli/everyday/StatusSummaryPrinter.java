@@ -13,9 +13,9 @@ import org.bolabaden.outrider.cli.terminal.AlternateScreen;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.cli.text.RedisPrimaryText;
 import org.bolabaden.outrider.cli.text.StatusTable;
-import org.bolabaden.outrider.report.api.json.ServiceJson.Backend;
-import org.bolabaden.outrider.report.api.json.ServiceJson.Service;
-import org.bolabaden.outrider.report.api.json.StatusJson;
+import org.bolabaden.outrider.core.report.api.json.ServiceJson.Backend;
+import org.bolabaden.outrider.core.report.api.json.ServiceJson.Service;
+import org.bolabaden.outrider.core.report.api.json.StatusJson;
 import org.bolabaden.outrider.support.events.Cause;
 
 /**

@@ -7,8 +7,8 @@ import java.util.function.Predicate;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.terminal.AlternateScreen;
 import org.bolabaden.outrider.cli.terminal.Terminal;
-import org.bolabaden.outrider.report.api.json.ServiceJson;
-import org.bolabaden.outrider.report.api.json.StatusJson;
+import org.bolabaden.outrider.core.report.api.json.ServiceJson;
+import org.bolabaden.outrider.core.report.api.json.StatusJson;
 import org.jspecify.annotations.Nullable;
 
 /** Runs {@code status --watch} on a terminal, and redraws the whole window every second. */

@@ -7,8 +7,8 @@ import java.util.List;
 import org.bolabaden.outrider.cli.terminal.AlternateScreen;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.cli.text.StatusTable;
-import org.bolabaden.outrider.report.api.json.ServiceJson.Service;
-import org.bolabaden.outrider.report.api.json.StatusJson;
+import org.bolabaden.outrider.core.report.api.json.ServiceJson.Service;
+import org.bolabaden.outrider.core.report.api.json.StatusJson;
 
 /**
  * One frame of {@code status --watch}: as much of the status as fits into the window, faults first.

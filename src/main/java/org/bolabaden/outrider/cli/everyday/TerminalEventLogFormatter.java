@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.terminal.Terminal;
-import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.core.config.settings.NodeSettings;
 import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.events.RecordedEvent;
 import org.bolabaden.outrider.support.names.Endpoint;

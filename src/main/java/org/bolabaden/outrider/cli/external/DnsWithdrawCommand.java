@@ -1,12 +1,12 @@
 package org.bolabaden.outrider.cli.external;
 
 import java.util.List;
-import org.bolabaden.outrider.apply.dns.ZoneChange;
-import org.bolabaden.outrider.apply.dns.ZoneRecord;
-import org.bolabaden.outrider.apply.dns.update.RemovedNodeCleanup;
 import org.bolabaden.outrider.cli.command.BaseCommand;
-import org.bolabaden.outrider.config.registry.settings.DnsSettings;
-import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.core.config.settings.DnsSettings;
+import org.bolabaden.outrider.core.config.settings.NodeSettings;
+import org.bolabaden.outrider.features.dns.records.ZoneChange;
+import org.bolabaden.outrider.features.dns.records.ZoneRecord;
+import org.bolabaden.outrider.features.dns.update.RemovedNodeCleanup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

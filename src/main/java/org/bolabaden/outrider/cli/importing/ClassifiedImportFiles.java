@@ -7,17 +7,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection;
 import org.bolabaden.outrider.cli.importing.draft.ImportResult;
 import org.bolabaden.outrider.cli.importing.haproxy.HaproxyConfigImporter;
 import org.bolabaden.outrider.cli.importing.traefik.TraefikConfigSource;
-import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
-import org.bolabaden.outrider.config.registry.yaml.SourceFile;
-import org.bolabaden.outrider.config.registry.yaml.SourcePosition;
-import org.bolabaden.outrider.config.registry.yaml.YamlReader;
-import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
-import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
+import org.bolabaden.outrider.core.config.yaml.ConfigurationException;
+import org.bolabaden.outrider.core.config.yaml.ErrorCollector;
+import org.bolabaden.outrider.core.config.yaml.SourceFile;
+import org.bolabaden.outrider.core.config.yaml.SourcePosition;
+import org.bolabaden.outrider.core.config.yaml.YamlReader;
+import org.bolabaden.outrider.core.haproxy.cfg.ProxySection;
+import org.bolabaden.outrider.features.fleet.traefik.model.FileConfigParser;
+import org.bolabaden.outrider.features.fleet.traefik.model.TraefikConfigTree;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**

@@ -6,11 +6,11 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.importing.draft.ImportResult;
 import org.bolabaden.outrider.cli.importing.traefik.RunningTraefikConfig;
 import org.bolabaden.outrider.cli.importing.traefik.TraefikConfigImporter;
-import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.config.registry.yaml.SourceFile;
-import org.bolabaden.outrider.fleet.docker.Container;
-import org.bolabaden.outrider.fleet.docker.compose.ComposeConfigRunner;
-import org.bolabaden.outrider.fleet.docker.compose.ComposeProject;
+import org.bolabaden.outrider.core.config.yaml.ConfigurationException;
+import org.bolabaden.outrider.core.config.yaml.SourceFile;
+import org.bolabaden.outrider.features.fleet.docker.Container;
+import org.bolabaden.outrider.features.fleet.docker.compose.ComposeConfigRunner;
+import org.bolabaden.outrider.features.fleet.docker.compose.ComposeProject;
 
 /**
  * Finds the services for a services.yaml in files or in running containers.

@@ -5,7 +5,7 @@ import java.util.List;
 import org.bolabaden.outrider.cli.client.ApiJsonMapper;
 import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
 import org.bolabaden.outrider.cli.text.DrainText;
-import org.bolabaden.outrider.report.api.json.DrainsJson;
+import org.bolabaden.outrider.core.report.api.json.DrainsJson;
 import picocli.CommandLine.Command;
 
 /** {@code outrider drains} lists the drains and the sessions that their targets still have. */

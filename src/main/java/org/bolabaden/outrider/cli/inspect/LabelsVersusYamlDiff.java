@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.cli.terminal.Terminal;
-import org.bolabaden.outrider.report.api.json.DiscoveredRoutesJson;
-import org.bolabaden.outrider.report.api.json.DiscoveredRoutesJson.Written;
+import org.bolabaden.outrider.core.report.api.json.DiscoveredRoutesJson;
+import org.bolabaden.outrider.core.report.api.json.DiscoveredRoutesJson.Written;
 
 /** Compares the services in services.yaml with those in container labels. */
 record LabelsVersusYamlDiff(DiscoveredRoutesJson.Discovered all) {

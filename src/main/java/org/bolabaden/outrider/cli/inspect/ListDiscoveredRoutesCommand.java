@@ -8,7 +8,7 @@ import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.cli.text.ConnectFromContainerHint;
 import org.bolabaden.outrider.cli.text.DiscoveredRouteText;
-import org.bolabaden.outrider.report.api.json.DiscoveredRoutesJson;
+import org.bolabaden.outrider.core.report.api.json.DiscoveredRoutesJson;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

@@ -7,7 +7,7 @@ import java.util.List;
 import org.bolabaden.outrider.cli.client.ApiJsonMapper;
 import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
 import org.bolabaden.outrider.cli.terminal.Terminal;
-import org.bolabaden.outrider.features.peers.PeerJson;
+import org.bolabaden.outrider.features.fleet.PeerJson;
 import picocli.CommandLine.Command;
 
 /** {@code outrider peers} lists the sidecars of the other nodes. */

@@ -14,12 +14,12 @@ import org.bolabaden.outrider.cli.offline.LoadedConfiguration;
 import org.bolabaden.outrider.cli.offline.OneShotHealthCheck;
 import org.bolabaden.outrider.cli.terminal.ProgressSpinner;
 import org.bolabaden.outrider.cli.terminal.Terminal;
-import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.health.probe.FailureReason;
-import org.bolabaden.outrider.health.probe.ProbeResult;
-import org.bolabaden.outrider.health.standby.DatabaseRoleCheckRecognizer;
+import org.bolabaden.outrider.core.config.Backend;
+import org.bolabaden.outrider.core.config.Registry;
+import org.bolabaden.outrider.core.config.Service;
+import org.bolabaden.outrider.core.health.probe.FailureReason;
+import org.bolabaden.outrider.core.health.probe.ProbeResult;
+import org.bolabaden.outrider.core.health.standby.DatabaseRoleCheckRecognizer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

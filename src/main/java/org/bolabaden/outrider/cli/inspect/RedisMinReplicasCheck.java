@@ -5,14 +5,14 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import org.bolabaden.outrider.cli.client.SidecarClient;
-import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.health.sentinel.replies.MinReplicas;
-import org.bolabaden.outrider.health.verdicts.BackendVerdict;
-import org.bolabaden.outrider.report.api.json.PrimaryJson;
-import org.bolabaden.outrider.report.api.json.ServiceJson;
+import org.bolabaden.outrider.core.config.Registry;
+import org.bolabaden.outrider.core.config.Service;
+import org.bolabaden.outrider.core.config.values.BackendId;
+import org.bolabaden.outrider.core.config.values.ServiceName;
+import org.bolabaden.outrider.core.health.sentinel.replies.MinReplicas;
+import org.bolabaden.outrider.core.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.core.report.api.json.PrimaryJson;
+import org.bolabaden.outrider.core.report.api.json.ServiceJson;
 
 /** Finds the Redis services whose primary would refuse writes, because too few of its replicas are left. */
 final class RedisMinReplicasCheck {

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
-import org.bolabaden.outrider.fleet.docker.OutriderLabels;
-import org.bolabaden.outrider.fleet.ownership.CopyComparison;
-import org.bolabaden.outrider.fleet.ownership.RouteClaim;
+import org.bolabaden.outrider.core.config.Registry;
+import org.bolabaden.outrider.core.config.settings.NodeSettings;
+import org.bolabaden.outrider.features.fleet.docker.LocalPublishedServices;
+import org.bolabaden.outrider.features.fleet.docker.OutriderLabels;
+import org.bolabaden.outrider.features.fleet.ownership.CopyComparison;
+import org.bolabaden.outrider.features.fleet.ownership.RouteClaim;
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
 /**

@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.BaseCommand;
 import org.bolabaden.outrider.cli.terminal.Terminal;
-import org.bolabaden.outrider.report.api.json.OverviewJson;
-import org.bolabaden.outrider.report.api.json.ServiceJson;
+import org.bolabaden.outrider.core.report.api.json.OverviewJson;
+import org.bolabaden.outrider.core.report.api.json.ServiceJson;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

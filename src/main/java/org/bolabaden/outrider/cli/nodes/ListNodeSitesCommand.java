@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.BaseCommand;
 import org.bolabaden.outrider.cli.terminal.Terminal;
-import org.bolabaden.outrider.report.api.json.DiscoveredRoutesJson;
-import org.bolabaden.outrider.report.api.json.ServiceJson;
+import org.bolabaden.outrider.core.report.api.json.DiscoveredRoutesJson;
+import org.bolabaden.outrider.core.report.api.json.ServiceJson;
 import org.bolabaden.outrider.support.names.HostName;
 import picocli.CommandLine.Command;
 

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.cli.nodes;
 
 import java.io.IOException;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.edit.merge.FileMerge;
+import org.bolabaden.outrider.cli.edit.merge.FileMerge;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

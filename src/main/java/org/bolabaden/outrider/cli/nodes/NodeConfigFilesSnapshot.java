@@ -10,11 +10,11 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.edit.SettingsDiff;
-import org.bolabaden.outrider.config.registry.edit.merge.SharedFiles;
-import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
-import org.bolabaden.outrider.fleet.traefik.model.InvalidConfigKeyFinder;
-import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
+import org.bolabaden.outrider.cli.edit.SettingsDiff;
+import org.bolabaden.outrider.cli.edit.merge.SharedFiles;
+import org.bolabaden.outrider.features.fleet.traefik.model.FileConfigParser;
+import org.bolabaden.outrider.features.fleet.traefik.model.InvalidConfigKeyFinder;
+import org.bolabaden.outrider.features.fleet.traefik.model.TraefikConfigTree;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 

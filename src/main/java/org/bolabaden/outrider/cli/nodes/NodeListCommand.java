@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.util.Collection;
 import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
-import org.bolabaden.outrider.config.registry.Node;
-import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.core.config.Node;
+import org.bolabaden.outrider.core.config.load.ConfigurationDirectory;
 import picocli.CommandLine.Command;
 
 /** {@code outrider node list}: the scripts of helm-free-deploy read its two columns. */

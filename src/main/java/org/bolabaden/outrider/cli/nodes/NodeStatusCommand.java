@@ -3,8 +3,8 @@ package org.bolabaden.outrider.cli.nodes;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.BaseCommand;
 import org.bolabaden.outrider.cli.terminal.Terminal;
-import org.bolabaden.outrider.features.peers.PeerJson;
-import org.bolabaden.outrider.report.api.json.DrainsJson;
+import org.bolabaden.outrider.core.report.api.json.DrainsJson;
+import org.bolabaden.outrider.features.fleet.PeerJson;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

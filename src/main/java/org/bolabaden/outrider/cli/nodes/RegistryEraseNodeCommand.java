@@ -1,12 +1,12 @@
 package org.bolabaden.outrider.cli.nodes;
 
 import org.bolabaden.outrider.cli.command.BaseCommand;
-import org.bolabaden.outrider.config.registry.Node;
-import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.edit.NodeEntriesYamlEditor;
-import org.bolabaden.outrider.config.registry.edit.RegistryEdit;
-import org.bolabaden.outrider.config.registry.running.MassRemovalGuard;
-import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.cli.edit.NodeEntriesYamlEditor;
+import org.bolabaden.outrider.cli.edit.RegistryEdit;
+import org.bolabaden.outrider.core.config.Node;
+import org.bolabaden.outrider.core.config.Registry;
+import org.bolabaden.outrider.core.config.running.MassRemovalGuard;
+import org.bolabaden.outrider.core.config.values.NodeName;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;

@@ -3,9 +3,9 @@ package org.bolabaden.outrider.cli.nodes;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import org.bolabaden.outrider.config.registry.edit.merge.ByteText;
-import org.bolabaden.outrider.config.registry.edit.merge.NamedPaths;
-import org.bolabaden.outrider.config.registry.edit.merge.SharedFiles;
+import org.bolabaden.outrider.cli.edit.merge.ByteText;
+import org.bolabaden.outrider.cli.edit.merge.NamedPaths;
+import org.bolabaden.outrider.cli.edit.merge.SharedFiles;
 import picocli.CommandLine.Command;
 
 /** Takes what is marked as local out of {@code next/}, and lists the paths that the rest names in {@code named}. */

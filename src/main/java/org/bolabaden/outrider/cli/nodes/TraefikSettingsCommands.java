@@ -1,8 +1,8 @@
 package org.bolabaden.outrider.cli.nodes;
 
-import org.bolabaden.outrider.config.registry.edit.TraefikEntryPoints;
-import org.bolabaden.outrider.config.registry.edit.TrustedNodes;
-import org.bolabaden.outrider.config.registry.edit.merge.ByteText;
+import org.bolabaden.outrider.cli.edit.TraefikEntryPoints;
+import org.bolabaden.outrider.cli.edit.TrustedNodes;
+import org.bolabaden.outrider.cli.edit.merge.ByteText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

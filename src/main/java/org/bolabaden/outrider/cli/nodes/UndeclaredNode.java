@@ -3,9 +3,9 @@ package org.bolabaden.outrider.cli.nodes;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.nodes.ChangedDefault.Finding;
-import org.bolabaden.outrider.config.registry.RegistrySection;
-import org.bolabaden.outrider.config.registry.load.warnings.PublicLine;
-import org.bolabaden.outrider.config.registry.values.HostPattern;
+import org.bolabaden.outrider.core.config.RegistrySection;
+import org.bolabaden.outrider.core.config.load.warnings.PublicLine;
+import org.bolabaden.outrider.core.config.values.HostPattern;
 import org.bolabaden.outrider.support.names.PrivateNames;
 
 /** Finds a node of a fleet that has not said whether it is public, and names the sites that depend on it. Pure. */

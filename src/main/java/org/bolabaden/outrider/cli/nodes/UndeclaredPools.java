@@ -2,11 +2,11 @@ package org.bolabaden.outrider.cli.nodes;
 
 import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.nodes.ChangedDefault.Finding;
-import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.OneBackendRule;
-import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.health.sentinel.decision.ListedServers;
-import org.bolabaden.outrider.health.sentinel.decision.SavedPrimary;
+import org.bolabaden.outrider.core.config.Backend;
+import org.bolabaden.outrider.core.config.OneBackendRule;
+import org.bolabaden.outrider.core.config.Service;
+import org.bolabaden.outrider.core.health.sentinel.decision.ListedServers;
+import org.bolabaden.outrider.core.health.sentinel.decision.SavedPrimary;
 
 /**
  * Finds what a node serves from several copies, although neither a label nor services.yaml calls them a pool. Each copy

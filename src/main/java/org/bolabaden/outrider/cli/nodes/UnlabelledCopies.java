@@ -5,18 +5,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.nodes.ChangedDefault.Finding;
-import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
-import org.bolabaden.outrider.fleet.docker.Container;
-import org.bolabaden.outrider.fleet.docker.LabelledNames;
-import org.bolabaden.outrider.fleet.docker.OutriderLabels;
-import org.bolabaden.outrider.fleet.holders.ApplicationId;
-import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
-import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
-import org.bolabaden.outrider.fleet.ownership.RouteClaim;
-import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
-import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
-import org.bolabaden.outrider.fleet.traefik.model.LabelConfigParser;
+import org.bolabaden.outrider.core.config.routes.CopyPolicy;
+import org.bolabaden.outrider.features.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.features.fleet.docker.Container;
+import org.bolabaden.outrider.features.fleet.docker.LabelledNames;
+import org.bolabaden.outrider.features.fleet.docker.OutriderLabels;
+import org.bolabaden.outrider.features.fleet.holders.ApplicationId;
+import org.bolabaden.outrider.features.fleet.ownership.AbsentNodes;
+import org.bolabaden.outrider.features.fleet.ownership.HostNameOwnershipRules;
+import org.bolabaden.outrider.features.fleet.ownership.RouteClaim;
+import org.bolabaden.outrider.features.fleet.routing.reports.FleetRouteClaims;
+import org.bolabaden.outrider.features.fleet.routing.saved.SavedRouting;
+import org.bolabaden.outrider.features.fleet.traefik.model.LabelConfigParser;
 
 /**
  * Finds a node's names and ports that have no word on their copies, and share their clients with another node or

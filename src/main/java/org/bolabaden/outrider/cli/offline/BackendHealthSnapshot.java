@@ -9,15 +9,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.client.SidecarClient;
-import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.health.drain.Drains;
-import org.bolabaden.outrider.health.verdicts.BackendVerdict;
-import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.plan.PlanInput;
-import org.bolabaden.outrider.plan.Planner;
-import org.bolabaden.outrider.report.api.json.ServiceJson;
+import org.bolabaden.outrider.core.config.Registry;
+import org.bolabaden.outrider.core.config.settings.NodeSettings;
+import org.bolabaden.outrider.core.config.values.BackendId;
+import org.bolabaden.outrider.core.health.drain.Drains;
+import org.bolabaden.outrider.core.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.core.plan.Plan;
+import org.bolabaden.outrider.core.plan.PlanInput;
+import org.bolabaden.outrider.core.plan.Planner;
+import org.bolabaden.outrider.core.report.api.json.ServiceJson;
 
 /**
  * The health of backends for a command that makes a plan. Verdicts come from the running sidecar. A backend counts as

@@ -6,11 +6,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.bolabaden.outrider.cli.client.SidecarClient;
-import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.health.drain.Drain;
-import org.bolabaden.outrider.health.drain.DrainFile;
-import org.bolabaden.outrider.health.drain.DrainJson;
-import org.bolabaden.outrider.health.drain.Drains;
+import org.bolabaden.outrider.core.config.settings.NodeSettings;
+import org.bolabaden.outrider.core.health.drain.Drain;
+import org.bolabaden.outrider.core.health.drain.DrainFile;
+import org.bolabaden.outrider.core.health.drain.DrainJson;
+import org.bolabaden.outrider.core.health.drain.Drains;
 import org.bolabaden.outrider.support.json.JsonRecordCodec;
 
 /** Gets the drains for a command that makes a plan: from the running sidecar, or else from the state directory. */

@@ -7,16 +7,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.PrimaryDetectionMethod;
-import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.health.sentinel.PrimaryTracker;
-import org.bolabaden.outrider.health.sentinel.decision.Primary;
-import org.bolabaden.outrider.health.sentinel.decision.PrimaryStateFile;
-import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
+import org.bolabaden.outrider.core.config.Backend;
+import org.bolabaden.outrider.core.config.PrimaryDetectionMethod;
+import org.bolabaden.outrider.core.config.Registry;
+import org.bolabaden.outrider.core.config.Service;
+import org.bolabaden.outrider.core.config.values.BackendId;
+import org.bolabaden.outrider.core.config.values.ServiceName;
+import org.bolabaden.outrider.core.health.sentinel.PrimaryTracker;
+import org.bolabaden.outrider.core.health.sentinel.decision.Primary;
+import org.bolabaden.outrider.core.health.sentinel.decision.PrimaryStateFile;
+import org.bolabaden.outrider.core.health.sentinel.decision.SinglePrimaryService;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**

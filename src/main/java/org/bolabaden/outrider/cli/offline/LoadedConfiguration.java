@@ -2,14 +2,14 @@ package org.bolabaden.outrider.cli.offline;
 
 import java.time.Instant;
 import java.util.function.Consumer;
-import org.bolabaden.outrider.apply.haproxy.follow.HaproxyBackendDiscovery;
-import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
-import org.bolabaden.outrider.config.registry.running.RegistryHistory;
-import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.fleet.peers.RoutingFromSavedState;
+import org.bolabaden.outrider.core.config.Configuration;
+import org.bolabaden.outrider.core.config.Registry;
+import org.bolabaden.outrider.core.config.load.ConfigurationDirectory;
+import org.bolabaden.outrider.core.config.running.RegistryHistory;
+import org.bolabaden.outrider.core.config.settings.NodeSettings;
+import org.bolabaden.outrider.core.config.yaml.ConfigurationException;
+import org.bolabaden.outrider.core.haproxy.follow.HaproxyBackendDiscovery;
+import org.bolabaden.outrider.features.fleet.peers.RoutingFromSavedState;
 
 /**
  * The whole configuration, as a command loads it.

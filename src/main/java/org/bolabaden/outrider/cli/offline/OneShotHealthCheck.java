@@ -9,12 +9,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.OutboundAddressPolicy;
-import org.bolabaden.outrider.health.probe.ProbeResult;
-import org.bolabaden.outrider.health.probe.ProbeSettings;
-import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
-import org.bolabaden.outrider.sidecar.ProbeDefaults;
+import org.bolabaden.outrider.core.config.Backend;
+import org.bolabaden.outrider.core.config.OutboundAddressPolicy;
+import org.bolabaden.outrider.core.health.probe.ProbeResult;
+import org.bolabaden.outrider.core.health.probe.ProbeSettings;
+import org.bolabaden.outrider.core.health.probe.engine.ProbeEngine;
+import org.bolabaden.outrider.core.sidecar.ProbeDefaults;
 
 /** Checks backends once, all at the same time, without a sidecar. */
 public final class OneShotHealthCheck {

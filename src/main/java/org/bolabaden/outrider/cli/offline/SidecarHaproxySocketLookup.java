@@ -2,9 +2,9 @@ package org.bolabaden.outrider.cli.offline;
 
 import java.io.IOException;
 import org.bolabaden.outrider.cli.client.SidecarClient;
-import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
-import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.core.config.load.ConfigurationDirectory;
+import org.bolabaden.outrider.core.config.settings.NodeSettings;
+import org.bolabaden.outrider.core.config.yaml.ConfigurationException;
 
 /** Lets a command read the files as a sidecar does that was started with {@code --haproxy}, of which no file tells. */
 public final class SidecarHaproxySocketLookup {

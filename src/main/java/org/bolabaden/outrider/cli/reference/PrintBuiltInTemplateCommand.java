@@ -1,9 +1,9 @@
 package org.bolabaden.outrider.cli.reference;
 
-import org.bolabaden.outrider.apply.render.engine.Renderer;
-import org.bolabaden.outrider.apply.render.engine.TemplateException;
 import org.bolabaden.outrider.cli.command.BaseCommand;
-import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
+import org.bolabaden.outrider.core.config.settings.NodeSettings.Template;
+import org.bolabaden.outrider.features.outputs.render.engine.Renderer;
+import org.bolabaden.outrider.features.outputs.render.engine.TemplateException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

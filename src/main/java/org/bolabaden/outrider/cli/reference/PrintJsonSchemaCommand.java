@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.cli.reference;
 
 import org.bolabaden.outrider.cli.command.BaseCommand;
-import org.bolabaden.outrider.config.registry.load.SchemaPrinter;
+import org.bolabaden.outrider.core.config.load.SchemaPrinter;
 import org.bolabaden.outrider.support.events.EventSchema;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;

@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.cli.text;
 
 import org.bolabaden.outrider.cli.terminal.Terminal;
-import org.bolabaden.outrider.report.api.json.ContainerAccess;
+import org.bolabaden.outrider.core.report.api.json.ContainerAccess;
 
 /** Prints the lines with which a container reaches a tcp service. They are not wrapped, so that they can be copied. */
 public final class ConnectFromContainerHint {

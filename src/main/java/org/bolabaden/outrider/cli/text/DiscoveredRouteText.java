@@ -2,8 +2,8 @@ package org.bolabaden.outrider.cli.text;
 
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
-import org.bolabaden.outrider.report.api.json.DiscoveredRoutesJson;
+import org.bolabaden.outrider.core.config.routes.AuthMiddlewarePresence;
+import org.bolabaden.outrider.core.report.api.json.DiscoveredRoutesJson;
 
 /** Describes a route that containers' labels have brought. */
 public final class DiscoveredRouteText {

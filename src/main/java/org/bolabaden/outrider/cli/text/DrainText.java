@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.cli.terminal.Terminal;
-import org.bolabaden.outrider.report.api.json.DrainsJson;
-import org.bolabaden.outrider.report.api.json.DrainsJson.Drain;
-import org.bolabaden.outrider.report.api.json.DrainsJson.DrainThere;
+import org.bolabaden.outrider.core.report.api.json.DrainsJson;
+import org.bolabaden.outrider.core.report.api.json.DrainsJson.Drain;
+import org.bolabaden.outrider.core.report.api.json.DrainsJson.DrainThere;
 
 /** Formats drains as text. */
 public final class DrainText {

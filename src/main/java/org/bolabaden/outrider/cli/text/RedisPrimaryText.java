@@ -5,9 +5,9 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.cli.terminal.Terminal;
-import org.bolabaden.outrider.health.sentinel.decision.SavedPrimary;
-import org.bolabaden.outrider.report.api.json.PrimaryJson;
-import org.bolabaden.outrider.report.api.json.ServiceJson.Service;
+import org.bolabaden.outrider.core.health.sentinel.decision.SavedPrimary;
+import org.bolabaden.outrider.core.report.api.json.PrimaryJson;
+import org.bolabaden.outrider.core.report.api.json.ServiceJson.Service;
 
 /** Prints the state of a service's primary as text. */
 public final class RedisPrimaryText {

@@ -1,8 +1,8 @@
 package org.bolabaden.outrider.cli.text;
 
 import org.bolabaden.outrider.cli.terminal.Terminal;
+import org.bolabaden.outrider.core.report.overview.StepResult;
 import org.bolabaden.outrider.features.frontdoor.NameJson;
-import org.bolabaden.outrider.report.overview.StepResult;
 import org.bolabaden.outrider.support.events.RequestPathStep;
 
 /** Prints the steps that a client of a name takes, each with its result. */

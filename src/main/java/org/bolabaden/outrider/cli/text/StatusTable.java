@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.cli.terminal.Terminal;
-import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
-import org.bolabaden.outrider.report.api.json.ServiceJson.Backend;
-import org.bolabaden.outrider.report.api.json.ServiceJson.Service;
-import org.bolabaden.outrider.report.api.json.StatusJson;
+import org.bolabaden.outrider.core.health.verdicts.SuspectedPartition;
+import org.bolabaden.outrider.core.report.api.json.ServiceJson.Backend;
+import org.bolabaden.outrider.core.report.api.json.ServiceJson.Service;
+import org.bolabaden.outrider.core.report.api.json.StatusJson;
 import org.bolabaden.outrider.support.observe.Traffic;
 
 /** Prints the status as a table, with one line for each backend under its service. */

@@ -3,18 +3,18 @@ package org.bolabaden.outrider.features.alerts;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.function.BooleanSupplier;
-import org.bolabaden.outrider.config.registry.Stage;
-import org.bolabaden.outrider.fleet.peers.PeerReportTracker;
-import org.bolabaden.outrider.report.history.History;
-import org.bolabaden.outrider.report.notify.send.HeartbeatSender;
-import org.bolabaden.outrider.report.notify.send.NotificationDispatcher;
-import org.bolabaden.outrider.report.notify.send.PeerNotificationExchange;
-import org.bolabaden.outrider.report.notify.send.UncleanStopNotifier;
-import org.bolabaden.outrider.report.overview.LatestOverview;
-import org.bolabaden.outrider.report.stages.ProxyWatch;
-import org.bolabaden.outrider.sidecar.Feature;
-import org.bolabaden.outrider.sidecar.StageContext;
-import org.bolabaden.outrider.sidecar.StageLifecycle;
+import org.bolabaden.outrider.core.config.Stage;
+import org.bolabaden.outrider.core.report.history.History;
+import org.bolabaden.outrider.core.report.overview.LatestOverview;
+import org.bolabaden.outrider.core.report.stages.ProxyWatch;
+import org.bolabaden.outrider.core.sidecar.Feature;
+import org.bolabaden.outrider.core.sidecar.StageContext;
+import org.bolabaden.outrider.core.sidecar.StageLifecycle;
+import org.bolabaden.outrider.features.alerts.send.HeartbeatSender;
+import org.bolabaden.outrider.features.alerts.send.NotificationDispatcher;
+import org.bolabaden.outrider.features.alerts.send.PeerNotificationExchange;
+import org.bolabaden.outrider.features.alerts.send.UncleanStopNotifier;
+import org.bolabaden.outrider.features.fleet.peers.PeerReportTracker;
 
 /**
  * Connects the alerts, which are made before all stages, with the later ones. It also tells the user that this sidecar

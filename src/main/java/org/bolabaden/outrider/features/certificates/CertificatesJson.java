@@ -8,15 +8,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.certificates.CertificateOrderService;
-import org.bolabaden.outrider.apply.certificates.CertificateRanking;
-import org.bolabaden.outrider.apply.certificates.CertificateSyncStage;
-import org.bolabaden.outrider.apply.certificates.order.CertificateOrderingStage;
-import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
-import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
-import org.bolabaden.outrider.fleet.certificates.CertificateNames;
-import org.bolabaden.outrider.fleet.certificates.PeerCertificateStatus;
-import org.bolabaden.outrider.report.frontdoor.ProxyCertificateInventory;
+import org.bolabaden.outrider.core.config.running.RunningConfiguration;
+import org.bolabaden.outrider.features.certificates.order.CertificateOrderingStage;
+import org.bolabaden.outrider.features.certificates.served.ProxyCertificateInventory;
+import org.bolabaden.outrider.features.certificates.store.CertificateOrderService;
+import org.bolabaden.outrider.features.certificates.store.CertificateRanking;
+import org.bolabaden.outrider.features.certificates.store.CertificateSyncStage;
+import org.bolabaden.outrider.features.fleet.certificates.CertificateMetadata;
+import org.bolabaden.outrider.features.fleet.certificates.CertificateNames;
+import org.bolabaden.outrider.features.fleet.certificates.PeerCertificateStatus;
 
 /** The certificates of the fleet and of this node's proxy, as JSON. It never contains a private key. */
 @RegisterForReflection

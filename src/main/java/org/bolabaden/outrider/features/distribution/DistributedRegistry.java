@@ -1,17 +1,17 @@
 package org.bolabaden.outrider.features.distribution;
 
 import jakarta.inject.Singleton;
-import org.bolabaden.outrider.config.distribution.GitPollingStage;
-import org.bolabaden.outrider.config.distribution.replication.HarmfulRegistryEditGuard;
-import org.bolabaden.outrider.config.distribution.replication.LocalRegistryVersion;
-import org.bolabaden.outrider.config.registry.load.RegistryWatcher.SettleTime;
-import org.bolabaden.outrider.config.registry.running.RegistryChangeGuard;
-import org.bolabaden.outrider.config.registry.running.RegistryReloader;
-import org.bolabaden.outrider.config.registry.running.RegistrySource;
-import org.bolabaden.outrider.config.registry.running.RegistrySyncStatus;
-import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.fleet.peers.PeerReportTracker;
-import org.bolabaden.outrider.fleet.peers.RoutingFromSavedState;
+import org.bolabaden.outrider.core.config.load.RegistryWatcher.SettleTime;
+import org.bolabaden.outrider.core.config.running.RegistryChangeGuard;
+import org.bolabaden.outrider.core.config.running.RegistryReloader;
+import org.bolabaden.outrider.core.config.running.RegistrySource;
+import org.bolabaden.outrider.core.config.running.RegistrySyncStatus;
+import org.bolabaden.outrider.core.config.yaml.ConfigurationException;
+import org.bolabaden.outrider.features.distribution.git.GitPollingStage;
+import org.bolabaden.outrider.features.distribution.replication.HarmfulRegistryEditGuard;
+import org.bolabaden.outrider.features.distribution.replication.LocalRegistryVersion;
+import org.bolabaden.outrider.features.fleet.peers.PeerReportTracker;
+import org.bolabaden.outrider.features.fleet.peers.RoutingFromSavedState;
 
 /** The registry's files as distribution.yaml has them brought here. A change that would harm the fleet is held. */
 @Singleton

@@ -5,8 +5,8 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
-import org.bolabaden.outrider.apply.dns.update.DnsRecordsStage;
-import org.bolabaden.outrider.report.api.json.DnsJson;
+import org.bolabaden.outrider.core.report.api.json.DnsJson;
+import org.bolabaden.outrider.features.dns.update.DnsRecordsStage;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 

@@ -1,11 +1,11 @@
 package org.bolabaden.outrider.features.dns;
 
 import java.net.InetAddress;
-import org.bolabaden.outrider.apply.dns.DnsStatus;
-import org.bolabaden.outrider.apply.dns.RecordSetPlan;
-import org.bolabaden.outrider.apply.dns.ZoneChange;
-import org.bolabaden.outrider.apply.dns.ZoneRecord;
-import org.bolabaden.outrider.report.api.json.DnsJson;
+import org.bolabaden.outrider.core.report.api.json.DnsJson;
+import org.bolabaden.outrider.features.dns.records.DnsStatus;
+import org.bolabaden.outrider.features.dns.records.RecordSetPlan;
+import org.bolabaden.outrider.features.dns.records.ZoneChange;
+import org.bolabaden.outrider.features.dns.records.ZoneRecord;
 
 /** Converts the state of this node's DNS records to {@link DnsJson}. */
 public final class DnsStatusJson {

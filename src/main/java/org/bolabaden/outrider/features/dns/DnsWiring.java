@@ -7,15 +7,15 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.bolabaden.outrider.apply.dns.update.DnsRecordsStage;
-import org.bolabaden.outrider.apply.dns.update.MissingCertificateCheck;
-import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
-import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.peers.PeerReportTracker;
-import org.bolabaden.outrider.fleet.routing.CurrentRouting;
-import org.bolabaden.outrider.health.drain.DrainManager;
-import org.bolabaden.outrider.report.stages.ProxyWatch;
-import org.bolabaden.outrider.sidecar.StageContext;
+import org.bolabaden.outrider.core.config.running.RunningConfiguration;
+import org.bolabaden.outrider.core.config.values.NodeName;
+import org.bolabaden.outrider.core.health.drain.DrainManager;
+import org.bolabaden.outrider.core.report.stages.ProxyWatch;
+import org.bolabaden.outrider.core.sidecar.StageContext;
+import org.bolabaden.outrider.features.dns.update.DnsRecordsStage;
+import org.bolabaden.outrider.features.dns.update.MissingCertificateCheck;
+import org.bolabaden.outrider.features.fleet.peers.PeerReportTracker;
+import org.bolabaden.outrider.features.fleet.routing.CurrentRouting;
 
 /** Makes the stage for public DNS records, with what it must know of the fleet. */
 @Singleton

@@ -2,8 +2,8 @@ package org.bolabaden.outrider.features.frontdoor;
 
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.fleet.routing.CurrentRouting;
-import org.bolabaden.outrider.report.overview.PathObservation;
+import org.bolabaden.outrider.core.report.overview.PathObservation;
+import org.bolabaden.outrider.features.fleet.routing.CurrentRouting;
 import org.bolabaden.outrider.support.events.Cause;
 import org.bolabaden.outrider.support.events.RequestPathStepFault;
 import org.bolabaden.outrider.support.events.SiteRequestPathFault;

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.features.frontdoor;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.report.overview.StepResult;
+import org.bolabaden.outrider.core.report.overview.StepResult;
 import org.bolabaden.outrider.support.events.RequestPathStep;
 
 /**

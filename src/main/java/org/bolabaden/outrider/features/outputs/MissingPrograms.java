@@ -1,9 +1,9 @@
 package org.bolabaden.outrider.features.outputs;
 
 import jakarta.inject.Singleton;
-import org.bolabaden.outrider.apply.render.check.MissingExecutableCheck;
-import org.bolabaden.outrider.config.registry.Stage;
-import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
+import org.bolabaden.outrider.core.config.Stage;
+import org.bolabaden.outrider.core.config.running.RunningConfiguration;
+import org.bolabaden.outrider.features.outputs.render.check.MissingExecutableCheck;
 import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.events.EventLog;
 

@@ -4,8 +4,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.bolabaden.outrider.apply.render.OutputStatus;
-import org.bolabaden.outrider.report.overview.NotReadyDiagnostics;
+import org.bolabaden.outrider.core.report.overview.NotReadyDiagnostics;
+import org.bolabaden.outrider.features.outputs.render.OutputStatus;
 import org.bolabaden.outrider.support.events.Cause;
 import org.bolabaden.outrider.support.events.CauseKind;
 

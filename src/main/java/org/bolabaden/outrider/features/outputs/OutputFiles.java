@@ -8,12 +8,12 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.render.OutputStatus;
-import org.bolabaden.outrider.apply.render.OutputUpdateLoop;
-import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
-import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.config.registry.settings.ProxyKind;
-import org.bolabaden.outrider.operate.ProxyFiles;
+import org.bolabaden.outrider.core.config.running.RunningConfiguration;
+import org.bolabaden.outrider.core.config.settings.NodeSettings;
+import org.bolabaden.outrider.core.config.settings.ProxyKind;
+import org.bolabaden.outrider.core.operate.ProxyFiles;
+import org.bolabaden.outrider.features.outputs.render.OutputStatus;
+import org.bolabaden.outrider.features.outputs.render.OutputUpdateLoop;
 import org.jboss.logging.Logger;
 
 /** Gives the core the files that are rendered from templates. */

@@ -1,13 +1,13 @@
 package org.bolabaden.outrider.features.outputs;
 
 import jakarta.enterprise.context.ApplicationScoped;
-import org.bolabaden.outrider.apply.haproxy.LocalHaproxy;
-import org.bolabaden.outrider.apply.haproxy.desired.UnresolvedAddressFallback;
-import org.bolabaden.outrider.apply.render.OutputUpdateLoop;
-import org.bolabaden.outrider.fleet.routing.PlannedRouting;
-import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.plan.PlanToApply;
-import org.bolabaden.outrider.sidecar.PlanChannel;
+import org.bolabaden.outrider.core.haproxy.LocalHaproxy;
+import org.bolabaden.outrider.core.haproxy.desired.UnresolvedAddressFallback;
+import org.bolabaden.outrider.core.plan.Plan;
+import org.bolabaden.outrider.core.plan.PlanToApply;
+import org.bolabaden.outrider.core.sidecar.PlanChannel;
+import org.bolabaden.outrider.features.fleet.routing.PlannedRouting;
+import org.bolabaden.outrider.features.outputs.render.OutputUpdateLoop;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 
 /**

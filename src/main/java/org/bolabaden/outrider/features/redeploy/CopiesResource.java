@@ -10,11 +10,11 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
-import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
-import org.bolabaden.outrider.features.traefik.LocalCopies;
-import org.bolabaden.outrider.report.api.access.WriteAccess;
-import org.bolabaden.outrider.report.frontdoor.ContainerProbeResult;
-import org.bolabaden.outrider.report.frontdoor.FrontDoorStage;
+import org.bolabaden.outrider.core.config.running.RunningConfiguration;
+import org.bolabaden.outrider.core.report.api.access.WriteAccess;
+import org.bolabaden.outrider.features.fleet.LocalCopies;
+import org.bolabaden.outrider.features.frontdoor.checks.ContainerProbeResult;
+import org.bolabaden.outrider.features.frontdoor.checks.FrontDoorStage;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 

@@ -5,20 +5,20 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.haproxy.sessions.HoldTable;
-import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
-import org.bolabaden.outrider.config.registry.RegistrySection;
-import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.HopConfig;
-import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
-import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
-import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.features.traefik.TraefikDrainProgress;
-import org.bolabaden.outrider.fleet.discovery.connectivity.OwnHopProbe;
-import org.bolabaden.outrider.fleet.discovery.hops.HaproxyToLocalTraefikHop;
-import org.bolabaden.outrider.fleet.routing.CurrentRouting;
+import org.bolabaden.outrider.core.config.RegistrySection;
+import org.bolabaden.outrider.core.config.Service;
+import org.bolabaden.outrider.core.config.routes.EntryPointScheme;
+import org.bolabaden.outrider.core.config.routes.HopConfig;
+import org.bolabaden.outrider.core.config.routes.HopRouterSettings;
+import org.bolabaden.outrider.core.config.running.RunningConfiguration;
+import org.bolabaden.outrider.core.config.settings.NodeSettings;
+import org.bolabaden.outrider.core.config.values.ServiceName;
+import org.bolabaden.outrider.core.haproxy.sessions.HoldTable;
+import org.bolabaden.outrider.core.haproxy.socket.RuntimeSocket;
+import org.bolabaden.outrider.features.fleet.TraefikDrainProgress;
+import org.bolabaden.outrider.features.fleet.discovery.connectivity.OwnHopProbe;
+import org.bolabaden.outrider.features.fleet.discovery.hops.HaproxyToLocalTraefikHop;
+import org.bolabaden.outrider.features.fleet.routing.CurrentRouting;
 
 /**
  * The conditions under which it is known to be safe to hold a site's requests. Each method returns the one that is not

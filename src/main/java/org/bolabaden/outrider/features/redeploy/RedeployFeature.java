@@ -2,8 +2,8 @@ package org.bolabaden.outrider.features.redeploy;
 
 import jakarta.inject.Singleton;
 import java.util.List;
-import org.bolabaden.outrider.config.registry.Stage;
-import org.bolabaden.outrider.sidecar.Feature;
+import org.bolabaden.outrider.core.config.Stage;
+import org.bolabaden.outrider.core.sidecar.Feature;
 
 /** Holds a site's requests during a redeploy, and reopens a site whose release had failed once it serves. */
 @Singleton

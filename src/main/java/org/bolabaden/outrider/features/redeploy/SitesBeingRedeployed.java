@@ -6,15 +6,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.discovery.routes.RouteHealthReport;
-import org.bolabaden.outrider.fleet.docker.ContainerConditions;
-import org.bolabaden.outrider.fleet.docker.ContainerUpdateAnnouncement;
-import org.bolabaden.outrider.fleet.docker.LabelledNames;
-import org.bolabaden.outrider.fleet.gone.GoneReason;
-import org.bolabaden.outrider.fleet.routing.PlannedRouting;
-import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.report.overview.ServiceHostNameIndex;
+import org.bolabaden.outrider.core.plan.Plan;
+import org.bolabaden.outrider.core.plan.ServicePlan;
+import org.bolabaden.outrider.core.report.overview.ServiceHostNameIndex;
+import org.bolabaden.outrider.features.fleet.discovery.routes.RouteHealthReport;
+import org.bolabaden.outrider.features.fleet.docker.ContainerConditions;
+import org.bolabaden.outrider.features.fleet.docker.ContainerUpdateAnnouncement;
+import org.bolabaden.outrider.features.fleet.docker.LabelledNames;
+import org.bolabaden.outrider.features.fleet.gone.GoneReason;
+import org.bolabaden.outrider.features.fleet.routing.PlannedRouting;
 
 /** Finds the names that the updates in the nodes' reports concern. Pure. */
 public final class SitesBeingRedeployed {

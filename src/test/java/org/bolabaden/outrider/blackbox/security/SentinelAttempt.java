@@ -9,7 +9,7 @@ import java.util.EnumSet;
 import java.util.Set;
 import org.awaitility.Awaitility;
 import org.bolabaden.outrider.blackbox.Sidecar;
-import org.bolabaden.outrider.health.sentinel.RedisFleet;
+import org.bolabaden.outrider.core.health.sentinel.RedisFleet;
 
 /** What can be tried by one Sentinel of three: it follows a Redis of its own, and says that this is the primary. */
 final class SentinelAttempt {

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Set;
-import org.bolabaden.outrider.fleet.docker.Container;
-import org.bolabaden.outrider.fleet.docker.ContainerRun;
-import org.bolabaden.outrider.fleet.docker.ContainerState;
-import org.bolabaden.outrider.fleet.docker.ContainerState.Kind;
+import org.bolabaden.outrider.features.fleet.docker.Container;
+import org.bolabaden.outrider.features.fleet.docker.ContainerRun;
+import org.bolabaden.outrider.features.fleet.docker.ContainerState;
+import org.bolabaden.outrider.features.fleet.docker.ContainerState.Kind;
 import org.junit.jupiter.api.Test;
 
 /** What a redeploy makes of the containers that its command leaves. */

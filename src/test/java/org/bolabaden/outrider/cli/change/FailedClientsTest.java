@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
-import org.bolabaden.outrider.features.traefik.LocalCopies.Tally;
+import org.bolabaden.outrider.features.fleet.LocalCopies.Tally;
 import org.junit.jupiter.api.Test;
 
 /** Which of Traefik's errors during a redeploy were those of clients. */

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.client.ApiJsonMapper;
-import org.bolabaden.outrider.fleet.docker.Container;
-import org.bolabaden.outrider.report.api.json.ServiceJson;
+import org.bolabaden.outrider.core.report.api.json.ServiceJson;
+import org.bolabaden.outrider.features.fleet.docker.Container;
 
 /** Containers of Compose projects, as Docker describes them. */
 final class ProjectContainers {

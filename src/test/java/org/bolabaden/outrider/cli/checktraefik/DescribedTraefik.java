@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.docker.FileInContainer;
+import org.bolabaden.outrider.features.fleet.docker.FileInContainer;
 
 /** A container of the official image as {@code docker inspect} shows it, started by Compose in a bridge network. */
 final class DescribedTraefik {

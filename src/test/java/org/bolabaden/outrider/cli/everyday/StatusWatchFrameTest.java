@@ -13,8 +13,8 @@ import java.util.Set;
 import org.bolabaden.outrider.cli.client.ApiJsonMapper;
 import org.bolabaden.outrider.cli.terminal.AlternateScreen;
 import org.bolabaden.outrider.cli.terminal.Terminal;
-import org.bolabaden.outrider.report.api.json.ServiceJson;
-import org.bolabaden.outrider.report.api.json.StatusJson;
+import org.bolabaden.outrider.core.report.api.json.ServiceJson;
+import org.bolabaden.outrider.core.report.api.json.StatusJson;
 import org.junit.jupiter.api.Test;
 
 class StatusWatchFrameTest {

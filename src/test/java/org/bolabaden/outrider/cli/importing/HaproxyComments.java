@@ -7,8 +7,8 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.cli.importing.draft.ImportedServiceDraft;
-import org.bolabaden.outrider.config.registry.HostPathRoute;
-import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.core.config.HostPathRoute;
+import org.bolabaden.outrider.core.config.Service;
 import org.bolabaden.outrider.endtoend.rig.ClientRequest;
 
 /**

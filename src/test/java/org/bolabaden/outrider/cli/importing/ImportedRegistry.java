@@ -7,18 +7,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.apply.haproxy.Plans;
-import org.bolabaden.outrider.apply.render.engine.Renderer;
-import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
-import org.bolabaden.outrider.apply.traefik.LiveRouterPlanner;
-import org.bolabaden.outrider.config.registry.HostPathRoute;
-import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.RegistrySection;
-import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
-import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.core.config.HostPathRoute;
+import org.bolabaden.outrider.core.config.Registry;
+import org.bolabaden.outrider.core.config.RegistrySection;
+import org.bolabaden.outrider.core.config.Service;
+import org.bolabaden.outrider.core.config.load.ConfigurationDirectory;
+import org.bolabaden.outrider.core.config.settings.NodeSettings;
+import org.bolabaden.outrider.core.haproxy.Plans;
+import org.bolabaden.outrider.core.plan.Plan;
 import org.bolabaden.outrider.endtoend.rig.ClientRequest;
-import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.features.outputs.render.engine.Renderer;
+import org.bolabaden.outrider.features.outputs.render.model.TemplateModelBuilder;
+import org.bolabaden.outrider.features.outputs.traefik.LiveRouterPlanner;
 
 /** What {@code outrider import} printed, loaded and rendered in the test's own process with all backends up. */
 final class ImportedRegistry {

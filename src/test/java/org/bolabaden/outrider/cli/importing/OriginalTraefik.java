@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.endtoend.rig.Container;
 import org.bolabaden.outrider.endtoend.rig.LoopbackNetwork;
 import org.bolabaden.outrider.endtoend.rig.StandInDocker;
-import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
+import org.bolabaden.outrider.features.fleet.traefik.TraefikProcess;
 
 /**
  * A real Traefik with one static configuration, which runs one original after the other from its labels and its dynamic

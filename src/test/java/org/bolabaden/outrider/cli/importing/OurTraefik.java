@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
+import org.bolabaden.outrider.features.fleet.traefik.TraefikProcess;
 
 /** Outrider's edge on Traefik, with the entry points web and websecure. One process serves all registries. */
 final class OurTraefik implements OurEdge {

@@ -17,11 +17,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.cli.importing.draft.ImportedRegistryWriter;
 import org.bolabaden.outrider.cli.importing.traefik.RunningTraefikConfig;
-import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.config.registry.yaml.SourceFile;
+import org.bolabaden.outrider.core.config.Registry;
+import org.bolabaden.outrider.core.config.yaml.ConfigurationException;
+import org.bolabaden.outrider.core.config.yaml.SourceFile;
 import org.bolabaden.outrider.endtoend.rig.LoopbackNetwork;
-import org.bolabaden.outrider.fleet.docker.compose.ComposeConfigRunner;
+import org.bolabaden.outrider.features.fleet.docker.compose.ComposeConfigRunner;
 
 /**
  * The files of a user who runs Traefik. They are read here without the import's code.

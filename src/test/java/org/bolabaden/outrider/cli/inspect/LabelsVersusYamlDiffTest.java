@@ -8,7 +8,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import org.bolabaden.outrider.cli.client.ApiJsonMapper;
 import org.bolabaden.outrider.cli.terminal.Terminal;
-import org.bolabaden.outrider.report.api.json.DiscoveredRoutesJson.Discovered;
+import org.bolabaden.outrider.core.report.api.json.DiscoveredRoutesJson.Discovered;
 import org.junit.jupiter.api.Test;
 
 /** {@code outrider discovered --diff}. */

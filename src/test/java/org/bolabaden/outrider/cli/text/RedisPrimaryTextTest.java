@@ -7,7 +7,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import org.bolabaden.outrider.cli.client.ApiJsonMapper;
 import org.bolabaden.outrider.cli.terminal.Terminal;
-import org.bolabaden.outrider.report.api.json.ServiceJson.Service;
+import org.bolabaden.outrider.core.report.api.json.ServiceJson.Service;
 import org.junit.jupiter.api.Test;
 
 /** What people read about a primary. */

@@ -9,9 +9,9 @@ import java.util.Map;
 import org.bolabaden.outrider.acceptance.NginxConfiguration;
 import org.bolabaden.outrider.acceptance.PebbleCa;
 import org.bolabaden.outrider.acceptance.PublicDns;
-import org.bolabaden.outrider.apply.dns.update.CloudflareStandIn;
 import org.bolabaden.outrider.blackbox.Debian;
 import org.bolabaden.outrider.blackbox.Namespaces;
+import org.bolabaden.outrider.features.dns.update.CloudflareStandIn;
 
 /**
  * Stand-ins for the internet services that a node uses, under their real names and addresses: the public name servers,

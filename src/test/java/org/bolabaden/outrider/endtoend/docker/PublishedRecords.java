@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.acceptance.PublicDns;
-import org.bolabaden.outrider.apply.dns.update.CloudflareStandIn;
 import org.bolabaden.outrider.blackbox.Debian;
 import org.bolabaden.outrider.blackbox.Namespaces;
+import org.bolabaden.outrider.features.dns.update.CloudflareStandIn;
 
 /** The records that are made by Cloudflare's API, which the public DNS has a moment later. */
 final class PublishedRecords implements AutoCloseable {

@@ -19,9 +19,9 @@ import org.bolabaden.outrider.acceptance.PublicDns;
 import org.bolabaden.outrider.acceptance.Report;
 import org.bolabaden.outrider.acceptance.Request;
 import org.bolabaden.outrider.acceptance.Traffic;
-import org.bolabaden.outrider.apply.dns.update.CloudflareStandIn;
 import org.bolabaden.outrider.blackbox.Artefact;
 import org.bolabaden.outrider.blackbox.Debian;
+import org.bolabaden.outrider.features.dns.update.CloudflareStandIn;
 
 /** Three Docker hosts, each with a Traefik of its user's and an Outrider, that pass requests on by headers. */
 final class TraefikHosts implements Cluster, AutoCloseable {

@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.bolabaden.outrider.apply.certificates.TestAuthority;
+import org.bolabaden.outrider.features.certificates.store.TestAuthority;
 
 /**
  * Three nodes with {@code certificates:} that serve shop.example.org and have no certificate of their own. Alder and

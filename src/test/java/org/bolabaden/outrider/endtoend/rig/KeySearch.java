@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.apply.certificates.TestAuthority;
+import org.bolabaden.outrider.features.certificates.store.TestAuthority;
 import org.bolabaden.outrider.support.files.DirectoryListing;
 
 /** Looks for private keys in texts and files: as PEM in any of the forms that hold them, and in base64 or hex. */

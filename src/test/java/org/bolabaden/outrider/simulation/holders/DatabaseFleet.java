@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import org.bolabaden.outrider.fleet.routing.SimulatedDecisions;
+import org.bolabaden.outrider.features.fleet.routing.SimulatedDecisions;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Nodes with databases, the links between them, and the time. A seed chooses the order of all their steps. */

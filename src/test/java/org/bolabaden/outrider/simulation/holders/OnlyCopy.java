@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
-import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.core.config.values.NodeName;
 import org.bolabaden.outrider.support.events.Cause;
 
 /**

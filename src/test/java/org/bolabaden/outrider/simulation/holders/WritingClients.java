@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.core.config.values.NodeName;
 import org.bolabaden.outrider.support.events.CauseKind;
 
 /**

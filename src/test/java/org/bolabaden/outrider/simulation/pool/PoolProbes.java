@@ -10,17 +10,17 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
-import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.health.probe.FailureReason;
-import org.bolabaden.outrider.health.probe.FailureReason.Kind;
-import org.bolabaden.outrider.health.probe.ProbeResult;
-import org.bolabaden.outrider.health.verdicts.BusyBackendProber;
-import org.bolabaden.outrider.health.verdicts.HealthTracker;
-import org.bolabaden.outrider.health.verdicts.ReachabilityCheck;
-import org.bolabaden.outrider.health.verdicts.ReducedCheckFrequencyPolicy;
-import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
+import org.bolabaden.outrider.core.config.Backend;
+import org.bolabaden.outrider.core.config.Configuration;
+import org.bolabaden.outrider.core.config.values.BackendId;
+import org.bolabaden.outrider.core.health.probe.FailureReason;
+import org.bolabaden.outrider.core.health.probe.FailureReason.Kind;
+import org.bolabaden.outrider.core.health.probe.ProbeResult;
+import org.bolabaden.outrider.core.health.verdicts.BusyBackendProber;
+import org.bolabaden.outrider.core.health.verdicts.HealthTracker;
+import org.bolabaden.outrider.core.health.verdicts.ReachabilityCheck;
+import org.bolabaden.outrider.core.health.verdicts.ReducedCheckFrequencyPolicy;
+import org.bolabaden.outrider.core.health.verdicts.SuspectedPartition;
 
 /** Stands in for the probe engine: it makes the health checks that the real tracker asks for. */
 final class PoolProbes implements BusyBackendProber, ReachabilityCheck {

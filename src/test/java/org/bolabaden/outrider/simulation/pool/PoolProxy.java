@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.ToIntFunction;
-import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.plan.ServerPlan;
-import org.bolabaden.outrider.plan.ServerPlan.Role;
+import org.bolabaden.outrider.core.config.values.BackendId;
+import org.bolabaden.outrider.core.plan.ServerPlan;
+import org.bolabaden.outrider.core.plan.ServerPlan.Role;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
 import org.bolabaden.outrider.support.observe.ResponseTimes;
 

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.simulation.pool;
 
 import java.util.Collections;
 import java.util.PriorityQueue;
-import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.core.config.Backend;
 
 /**
  * An application server with four workers and a queue, in which health checks wait as clients do. Times are seconds.

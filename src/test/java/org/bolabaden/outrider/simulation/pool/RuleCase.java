@@ -4,11 +4,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
-import org.bolabaden.outrider.config.registry.settings.LoadBalancingSettings;
-import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.plan.ServerPlan;
-import org.bolabaden.outrider.plan.ServerStateRule;
+import org.bolabaden.outrider.core.config.load.ConfigurationDirectory;
+import org.bolabaden.outrider.core.config.settings.LoadBalancingSettings;
+import org.bolabaden.outrider.core.config.settings.NodeSettings;
+import org.bolabaden.outrider.core.plan.ServerPlan;
+import org.bolabaden.outrider.core.plan.ServerStateRule;
 
 /**
  * For each rule, a situation in which clients need it. A rule is switched off by its key in watcher.yaml. If it has no

@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.services.DiscoveredServicesMergeResult;
-import org.bolabaden.outrider.fleet.routing.RoutingDecision;
-import org.bolabaden.outrider.fleet.routing.SimulatedDecisions;
-import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
+import org.bolabaden.outrider.core.config.Backend;
+import org.bolabaden.outrider.core.config.values.NodeName;
+import org.bolabaden.outrider.features.fleet.discovery.services.DiscoveredServicesMergeResult;
+import org.bolabaden.outrider.features.fleet.routing.RoutingDecision;
+import org.bolabaden.outrider.features.fleet.routing.SimulatedDecisions;
+import org.bolabaden.outrider.features.fleet.routing.services.PassthroughService;
 
 /** Describes a decision's owners in a form that does not depend on the node that made it. */
 final class ChosenOwners {

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.core.config.values.NodeName;
 
 /**
  * What has happened to containers and nodes since the fleet was last at rest. It knows nothing of the product's

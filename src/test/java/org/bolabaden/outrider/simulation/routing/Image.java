@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.fleet.docker.Container;
+import org.bolabaden.outrider.features.fleet.docker.Container;
 
 /** The containers that can be started. All ask for {@link #HOST} or for {@link #PORT}, so that they compete. Each says what its copies are, so the rules for names decide. */
 enum Image {

@@ -1,6 +1,6 @@
 package org.bolabaden.outrider.simulation.routing;
 
-import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.core.config.values.NodeName;
 
 /**
  * A container, from one start to its stop.

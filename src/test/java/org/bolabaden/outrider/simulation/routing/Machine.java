@@ -5,9 +5,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.core.config.Configuration;
+import org.bolabaden.outrider.core.config.values.NodeName;
+import org.bolabaden.outrider.features.fleet.traefik.model.TraefikConfig;
 
 /** One node: its containers, its proxies with their files, its state directory, and its Outrider while that runs. */
 final class Machine {

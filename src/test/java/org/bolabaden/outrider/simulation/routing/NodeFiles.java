@@ -8,11 +8,11 @@ import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
-import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.core.config.Configuration;
+import org.bolabaden.outrider.core.config.load.ConfigurationDirectory;
+import org.bolabaden.outrider.core.config.settings.NodeSettings;
+import org.bolabaden.outrider.core.config.values.NodeName;
+import org.bolabaden.outrider.core.config.yaml.ConfigurationException;
 import org.bolabaden.outrider.simulation.disk.Disk;
 import org.bolabaden.outrider.simulation.disk.DiskSystem;
 

@@ -6,19 +6,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import org.bolabaden.outrider.config.registry.routes.HopSecret;
-import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughStateFile;
-import org.bolabaden.outrider.fleet.peers.NodeReport;
-import org.bolabaden.outrider.fleet.peers.NodeReportJson;
-import org.bolabaden.outrider.fleet.routing.FleetRoutingCalculator;
-import org.bolabaden.outrider.fleet.routing.FleetRoutingInput;
-import org.bolabaden.outrider.fleet.routing.KeptResults;
-import org.bolabaden.outrider.fleet.routing.PreviousRoutingState;
-import org.bolabaden.outrider.fleet.routing.RoutingDecision;
-import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
-import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
-import org.bolabaden.outrider.health.drain.LocalDrains;
+import org.bolabaden.outrider.core.config.routes.HopSecret;
+import org.bolabaden.outrider.core.config.values.NodeName;
+import org.bolabaden.outrider.core.health.drain.LocalDrains;
+import org.bolabaden.outrider.features.fleet.discovery.passthrough.PassthroughStateFile;
+import org.bolabaden.outrider.features.fleet.peers.NodeReport;
+import org.bolabaden.outrider.features.fleet.peers.NodeReportJson;
+import org.bolabaden.outrider.features.fleet.routing.FleetRoutingCalculator;
+import org.bolabaden.outrider.features.fleet.routing.FleetRoutingInput;
+import org.bolabaden.outrider.features.fleet.routing.KeptResults;
+import org.bolabaden.outrider.features.fleet.routing.PreviousRoutingState;
+import org.bolabaden.outrider.features.fleet.routing.RoutingDecision;
+import org.bolabaden.outrider.features.fleet.routing.reports.LocalRoutingReport;
+import org.bolabaden.outrider.features.fleet.routing.saved.SavedRouting;
 
 /**
  * One run of a node's Outrider. It decides and saves in the order of {@code RoutingDecisionLoop}. Each step returns

@@ -2,10 +2,10 @@ package org.bolabaden.outrider.simulation.routing;
 
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.apply.render.model.HopModel;
-import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
-import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
-import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.features.fleet.traefik.PassthroughRouters;
+import org.bolabaden.outrider.features.fleet.traefik.model.FileConfigParser;
+import org.bolabaden.outrider.features.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.features.outputs.render.model.HopModel;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**

@@ -2,11 +2,11 @@ package org.bolabaden.outrider.simulation.routing;
 
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import org.bolabaden.outrider.apply.render.engine.Renderer;
-import org.bolabaden.outrider.apply.render.engine.TemplateException;
-import org.bolabaden.outrider.apply.render.model.TemplateModel;
-import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
-import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.features.fleet.traefik.model.FileConfigParser;
+import org.bolabaden.outrider.features.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.features.outputs.render.engine.Renderer;
+import org.bolabaden.outrider.features.outputs.render.engine.TemplateException;
+import org.bolabaden.outrider.features.outputs.render.model.TemplateModel;
 
 /**
  * Renders the built-in template for Traefik, and reads the text as Traefik would. It keeps the results, since rendering

@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.values.AddressRange;
-import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.traefik.model.Rule;
+import org.bolabaden.outrider.core.config.values.AddressRange;
+import org.bolabaden.outrider.core.config.values.NodeName;
+import org.bolabaden.outrider.features.fleet.traefik.model.Rule;
 
 /**
  * A request for {@link Image#HOST}, as one node gets it. Immutable.

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.routing.DiscoveryRoutingResult;
-import org.bolabaden.outrider.fleet.routing.RoutingDecision;
+import org.bolabaden.outrider.core.config.values.NodeName;
+import org.bolabaden.outrider.features.fleet.routing.DiscoveryRoutingResult;
+import org.bolabaden.outrider.features.fleet.routing.RoutingDecision;
 
 /** Checks each {@link RoutingRule}, and throws {@link BrokenRule} at the first that does not hold. */
 final class RoutingRules {

@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.BooleanSupplier;
-import org.bolabaden.outrider.fleet.routing.SimulatedDecisions;
-import org.bolabaden.outrider.health.drain.Drain;
-import org.bolabaden.outrider.health.drain.DrainTarget;
-import org.bolabaden.outrider.health.drain.Drains;
+import org.bolabaden.outrider.core.health.drain.Drain;
+import org.bolabaden.outrider.core.health.drain.DrainTarget;
+import org.bolabaden.outrider.core.health.drain.Drains;
+import org.bolabaden.outrider.features.fleet.routing.SimulatedDecisions;
 
 /**
  * Lets the events of one schedule happen, and runs the nodes' steps between them in an order that the schedule's seeds

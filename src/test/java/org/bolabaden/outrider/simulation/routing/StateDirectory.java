@@ -2,14 +2,14 @@ package org.bolabaden.outrider.simulation.routing;
 
 import java.nio.file.Path;
 import java.util.Random;
-import org.bolabaden.outrider.apply.traefik.SimulatedTraefikBeside;
-import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughObservedState;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughStateFile;
-import org.bolabaden.outrider.fleet.discovery.passthrough.SimulatedLeaseFile;
-import org.bolabaden.outrider.fleet.routing.SimulatedDecisions;
-import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
-import org.bolabaden.outrider.health.drain.Drains;
+import org.bolabaden.outrider.core.health.drain.Drains;
+import org.bolabaden.outrider.features.fleet.discovery.connectivity.HopProbeSnapshot;
+import org.bolabaden.outrider.features.fleet.discovery.passthrough.PassthroughObservedState;
+import org.bolabaden.outrider.features.fleet.discovery.passthrough.PassthroughStateFile;
+import org.bolabaden.outrider.features.fleet.discovery.passthrough.SimulatedLeaseFile;
+import org.bolabaden.outrider.features.fleet.routing.SimulatedDecisions;
+import org.bolabaden.outrider.features.fleet.routing.saved.SavedRouting;
+import org.bolabaden.outrider.features.outputs.traefik.SimulatedTraefikBeside;
 import org.bolabaden.outrider.simulation.disk.Disk;
 
 /**

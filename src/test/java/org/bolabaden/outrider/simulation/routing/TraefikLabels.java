@@ -5,9 +5,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.fleet.traefik.model.ApiConfigParser;
-import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
-import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.features.fleet.traefik.model.ApiConfigParser;
+import org.bolabaden.outrider.features.fleet.traefik.model.FileConfigParser;
+import org.bolabaden.outrider.features.fleet.traefik.model.TraefikConfig;
 
 /** Makes what Traefik's API lists for a node's containers. */
 final class TraefikLabels {

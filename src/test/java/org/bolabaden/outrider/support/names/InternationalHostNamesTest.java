@@ -3,9 +3,9 @@ package org.bolabaden.outrider.support.names;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.load.ConfigurationFiles;
-import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.core.config.Service;
+import org.bolabaden.outrider.core.config.load.ConfigurationFiles;
+import org.bolabaden.outrider.core.config.yaml.ConfigurationException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;

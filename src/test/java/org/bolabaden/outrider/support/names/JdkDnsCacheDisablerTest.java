@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import org.bolabaden.outrider.config.registry.LocalHostnameReader;
+import org.bolabaden.outrider.core.config.LocalHostnameReader;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

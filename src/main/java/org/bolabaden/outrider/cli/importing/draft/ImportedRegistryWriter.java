@@ -17,11 +17,11 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.HostPathRoute;
-import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.load.RegistryTextValidator;
-import org.bolabaden.outrider.config.registry.values.HostPattern;
+import org.bolabaden.outrider.core.config.HostPathRoute;
+import org.bolabaden.outrider.core.config.Registry;
+import org.bolabaden.outrider.core.config.Service;
+import org.bolabaden.outrider.core.config.load.RegistryTextValidator;
+import org.bolabaden.outrider.core.config.values.HostPattern;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
 /** Writes the results of an import as a services.yaml, or as the additions to an existing one. */

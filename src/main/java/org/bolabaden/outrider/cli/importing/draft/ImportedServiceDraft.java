@@ -9,8 +9,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.haproxy.cfg.HealthCheckYamlBuilder;
-import org.bolabaden.outrider.config.registry.values.Weight;
+import org.bolabaden.outrider.core.config.values.Weight;
+import org.bolabaden.outrider.core.haproxy.cfg.HealthCheckYamlBuilder;
 
 /** A service for services.yaml while the import builds it from the user's files. */
 public final class ImportedServiceDraft implements ImportResult, HealthCheckYamlBuilder {

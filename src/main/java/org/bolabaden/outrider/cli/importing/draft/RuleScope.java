@@ -2,8 +2,8 @@ package org.bolabaden.outrider.cli.importing.draft;
 
 import java.util.List;
 import java.util.Locale;
-import org.bolabaden.outrider.config.registry.values.HostPattern;
-import org.bolabaden.outrider.fleet.traefik.model.Rule;
+import org.bolabaden.outrider.core.config.values.HostPattern;
+import org.bolabaden.outrider.features.fleet.traefik.model.Rule;
 
 /**
  * The hosts and paths of a router's rule, in the form in which services.yaml has them.

@@ -13,11 +13,11 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection;
-import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection.Line;
 import org.bolabaden.outrider.cli.importing.haproxy.Acl.Truth;
-import org.bolabaden.outrider.config.registry.values.AddressRange;
-import org.bolabaden.outrider.config.registry.values.HostPattern;
+import org.bolabaden.outrider.core.config.values.AddressRange;
+import org.bolabaden.outrider.core.config.values.HostPattern;
+import org.bolabaden.outrider.core.haproxy.cfg.ProxySection;
+import org.bolabaden.outrider.core.haproxy.cfg.ProxySection.Line;
 
 /**
  * Reads the conditions of a section of haproxy.cfg. A test that it does not know is {@link Truth#UNKNOWN}, never true

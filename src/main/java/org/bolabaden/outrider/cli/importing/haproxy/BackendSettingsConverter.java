@@ -6,11 +6,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.apply.haproxy.cfg.HealthCheckConverter;
-import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection;
-import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection.Line;
-import org.bolabaden.outrider.apply.haproxy.cfg.UnimportedConfigLines;
 import org.bolabaden.outrider.cli.importing.draft.ImportedServiceDraft;
+import org.bolabaden.outrider.core.haproxy.cfg.HealthCheckConverter;
+import org.bolabaden.outrider.core.haproxy.cfg.ProxySection;
+import org.bolabaden.outrider.core.haproxy.cfg.ProxySection.Line;
+import org.bolabaden.outrider.core.haproxy.cfg.UnimportedConfigLines;
 
 /** Converts the settings of a backend of haproxy.cfg into keys of services.yaml. Pure. */
 final class BackendSettingsConverter {

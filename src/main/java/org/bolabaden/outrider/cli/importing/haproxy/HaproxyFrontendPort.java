@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection.Line;
 import org.bolabaden.outrider.cli.importing.draft.ImportedServiceDraft;
+import org.bolabaden.outrider.core.haproxy.cfg.ProxySection.Line;
 
 /**
  * A port of a frontend of haproxy.cfg.

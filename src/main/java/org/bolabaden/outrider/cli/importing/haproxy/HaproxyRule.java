@@ -1,8 +1,8 @@
 package org.bolabaden.outrider.cli.importing.haproxy;
 
 import java.util.List;
-import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection.Line;
 import org.bolabaden.outrider.cli.importing.haproxy.Acl.Truth;
+import org.bolabaden.outrider.core.haproxy.cfg.ProxySection.Line;
 
 /** A line of a haproxy.cfg that acts on those requests for which its condition holds. */
 record HaproxyRule(Line line, Stage stage, Action action, Acl condition) {

@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection;
-import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection.Line;
-import org.bolabaden.outrider.apply.haproxy.cfg.UnimportedConfigLines;
 import org.bolabaden.outrider.cli.importing.haproxy.Acl.Truth;
 import org.bolabaden.outrider.cli.importing.haproxy.AclReader.Knowledge;
 import org.bolabaden.outrider.cli.importing.haproxy.HaproxyRule.Action;
 import org.bolabaden.outrider.cli.importing.haproxy.HaproxyRule.Stage;
+import org.bolabaden.outrider.core.haproxy.cfg.ProxySection;
+import org.bolabaden.outrider.core.haproxy.cfg.ProxySection.Line;
+import org.bolabaden.outrider.core.haproxy.cfg.UnimportedConfigLines;
 
 /** Takes the rules of a section of haproxy.cfg, and puts them in the order in which HAProxy runs them. Pure. */
 final class HaproxyRuleReader {

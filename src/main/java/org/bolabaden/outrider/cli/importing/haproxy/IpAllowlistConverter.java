@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.importing.draft.ImportedServiceDraft;
 import org.bolabaden.outrider.cli.importing.haproxy.Acl.Truth;
-import org.bolabaden.outrider.config.registry.values.AddressRange;
+import org.bolabaden.outrider.core.config.values.AddressRange;
 
 /** Converts a refusal of haproxy.cfg that goes by the client's address into the key {@code allow}. Pure. */
 final class IpAllowlistConverter {

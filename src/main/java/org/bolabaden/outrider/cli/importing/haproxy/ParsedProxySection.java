@@ -3,11 +3,11 @@ package org.bolabaden.outrider.cli.importing.haproxy;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection;
-import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection.Line;
-import org.bolabaden.outrider.apply.haproxy.cfg.UnimportedConfigLines;
 import org.bolabaden.outrider.cli.importing.draft.ImportedServiceDraft;
 import org.bolabaden.outrider.cli.importing.haproxy.HaproxyRule.Action;
+import org.bolabaden.outrider.core.haproxy.cfg.ProxySection;
+import org.bolabaden.outrider.core.haproxy.cfg.ProxySection.Line;
+import org.bolabaden.outrider.core.haproxy.cfg.UnimportedConfigLines;
 
 /**
  * A frontend, backend or listen section with each line accounted for: a line is harmless, a rule, a bind or a setting,

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.importing.draft.ImportResult;
 import org.bolabaden.outrider.cli.importing.draft.ImportedServiceDraft;
-import org.bolabaden.outrider.config.registry.values.HostPattern;
+import org.bolabaden.outrider.core.config.values.HostPattern;
 
 /**
  * Chooses the frontend ports of a haproxy.cfg that become the edge's two HTTP ports. A firewall may have protected any

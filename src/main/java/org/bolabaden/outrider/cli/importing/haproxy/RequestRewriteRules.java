@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection;
-import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection.Line;
 import org.bolabaden.outrider.cli.importing.haproxy.Acl.Truth;
 import org.bolabaden.outrider.cli.importing.haproxy.HaproxyRule.Action;
+import org.bolabaden.outrider.core.haproxy.cfg.ProxySection;
+import org.bolabaden.outrider.core.haproxy.cfg.ProxySection.Line;
 
 /** The rules of a haproxy.cfg that change a request's path or host, and so what later conditions see. Pure. */
 final class RequestRewriteRules {

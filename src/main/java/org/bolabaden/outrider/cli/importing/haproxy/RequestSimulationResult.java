@@ -3,9 +3,9 @@ package org.bolabaden.outrider.cli.importing.haproxy;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection.Line;
 import org.bolabaden.outrider.cli.importing.draft.ImportedServiceDraft;
 import org.bolabaden.outrider.cli.importing.haproxy.HaproxyRule.Action;
+import org.bolabaden.outrider.core.haproxy.cfg.ProxySection.Line;
 
 /**
  * What a haproxy.cfg does with a sample request, in the keys of services.yaml. Pure.

@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection.Line;
 import org.bolabaden.outrider.cli.importing.draft.ImportedServiceDraft;
 import org.bolabaden.outrider.cli.importing.haproxy.Acl.Truth;
+import org.bolabaden.outrider.core.haproxy.cfg.ProxySection.Line;
 
 /**
  * Converts the effects of haproxy.cfg's rules on a request into keys of services.yaml. If a rule cannot be converted,

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.values.HostPattern;
+import org.bolabaden.outrider.core.config.values.HostPattern;
 
 /**
  * Chooses the sample host names with which the import tries out the rules of a haproxy.cfg: one for each group of names

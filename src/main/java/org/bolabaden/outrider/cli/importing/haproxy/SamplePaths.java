@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.HostPathRoute;
+import org.bolabaden.outrider.core.config.HostPathRoute;
 
 /**
  * Chooses the sample paths with which the import tries out the rules of a haproxy.cfg: one for each group of paths that

@@ -7,11 +7,11 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection;
-import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection.Line;
-import org.bolabaden.outrider.apply.haproxy.cfg.UnimportedConfigLines;
 import org.bolabaden.outrider.cli.importing.draft.ImportedServiceDraft;
-import org.bolabaden.outrider.config.registry.values.HostPattern;
+import org.bolabaden.outrider.core.config.values.HostPattern;
+import org.bolabaden.outrider.core.haproxy.cfg.ProxySection;
+import org.bolabaden.outrider.core.haproxy.cfg.ProxySection.Line;
+import org.bolabaden.outrider.core.haproxy.cfg.UnimportedConfigLines;
 
 /**
  * Converts the servers of a backend of haproxy.cfg. A service has one check and one protocol, so its servers have to

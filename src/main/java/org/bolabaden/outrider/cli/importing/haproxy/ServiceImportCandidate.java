@@ -2,10 +2,10 @@ package org.bolabaden.outrider.cli.importing.haproxy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
-import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection;
-import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection.Line;
 import org.bolabaden.outrider.cli.importing.draft.ImportedServiceDraft;
 import org.bolabaden.outrider.cli.importing.draft.RuleScope;
+import org.bolabaden.outrider.core.haproxy.cfg.ProxySection;
+import org.bolabaden.outrider.core.haproxy.cfg.ProxySection.Line;
 
 /**
  * A candidate service of the haproxy.cfg import: a host and a path, and what HAProxy does with their requests.

@@ -3,8 +3,8 @@ package org.bolabaden.outrider.cli.importing.traefik;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import org.bolabaden.outrider.cli.importing.draft.ImportedServiceDraft;
-import org.bolabaden.outrider.fleet.traefik.model.Middleware;
-import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
+import org.bolabaden.outrider.features.fleet.traefik.model.Middleware;
+import org.bolabaden.outrider.features.fleet.traefik.model.TraefikConfigTree;
 
 /**
  * Converts Traefik's address lists and auth middlewares into keys of services.yaml. Each method returns false if the

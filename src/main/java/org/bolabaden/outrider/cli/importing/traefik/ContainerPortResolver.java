@@ -6,8 +6,8 @@ import java.util.Set;
 import org.bolabaden.outrider.cli.importing.draft.ImportResult;
 import org.bolabaden.outrider.cli.importing.draft.ImportResult.ByPort;
 import org.bolabaden.outrider.cli.importing.draft.ImportResult.LeftOut;
-import org.bolabaden.outrider.fleet.docker.Container;
-import org.bolabaden.outrider.fleet.docker.Container.Port;
+import org.bolabaden.outrider.features.fleet.docker.Container;
+import org.bolabaden.outrider.features.fleet.docker.Container.Port;
 
 /**
  * Finds the ports at which other nodes reach a container. Pure.

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.cli.importing.draft.ImportedServiceDraft;
-import org.bolabaden.outrider.fleet.traefik.model.Protocol;
-import org.bolabaden.outrider.fleet.traefik.model.Router;
-import org.bolabaden.outrider.fleet.traefik.model.RouterOrder;
-import org.bolabaden.outrider.fleet.traefik.model.Rule;
+import org.bolabaden.outrider.features.fleet.traefik.model.Protocol;
+import org.bolabaden.outrider.features.fleet.traefik.model.Router;
+import org.bolabaden.outrider.features.fleet.traefik.model.RouterOrder;
+import org.bolabaden.outrider.features.fleet.traefik.model.Rule;
 
 /**
  * A Traefik router, and the service that the import makes of it. A router that is not imported still matters, since

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.cli.importing.traefik;
 import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.cli.importing.draft.ImportedServiceDraft;
-import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
+import org.bolabaden.outrider.features.fleet.traefik.model.TraefikConfigTree;
 
 /**
  * Converts a {@code headers} middleware into {@code request_headers} and {@code response_headers}.

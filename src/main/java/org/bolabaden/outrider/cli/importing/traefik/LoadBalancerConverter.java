@@ -7,11 +7,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.importing.draft.ImportedServiceDraft;
-import org.bolabaden.outrider.fleet.traefik.model.Protocol;
-import org.bolabaden.outrider.fleet.traefik.model.Router;
-import org.bolabaden.outrider.fleet.traefik.model.RouterChain;
-import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
-import org.bolabaden.outrider.fleet.traefik.model.TraefikService;
+import org.bolabaden.outrider.features.fleet.traefik.model.Protocol;
+import org.bolabaden.outrider.features.fleet.traefik.model.Router;
+import org.bolabaden.outrider.features.fleet.traefik.model.RouterChain;
+import org.bolabaden.outrider.features.fleet.traefik.model.TraefikConfigTree;
+import org.bolabaden.outrider.features.fleet.traefik.model.TraefikService;
 
 /** Converts a router's service into keys of services.yaml: its servers, their check, and their protocol. */
 final class LoadBalancerConverter {

@@ -11,12 +11,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.traefik.model.ConfigElement;
-import org.bolabaden.outrider.fleet.traefik.model.Protocol;
-import org.bolabaden.outrider.fleet.traefik.model.RouterChainResolver;
-import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
-import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
-import org.bolabaden.outrider.fleet.traefik.model.TraefikService;
+import org.bolabaden.outrider.features.fleet.traefik.model.ConfigElement;
+import org.bolabaden.outrider.features.fleet.traefik.model.Protocol;
+import org.bolabaden.outrider.features.fleet.traefik.model.RouterChainResolver;
+import org.bolabaden.outrider.features.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.features.fleet.traefik.model.TraefikConfigTree;
+import org.bolabaden.outrider.features.fleet.traefik.model.TraefikService;
 
 /** All sources of one Traefik together: a router may use the middlewares and services of any of them. */
 final class MergedTraefikSources {

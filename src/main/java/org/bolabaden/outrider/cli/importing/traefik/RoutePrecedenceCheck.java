@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.importing.draft.RuleScope;
-import org.bolabaden.outrider.config.registry.values.HostPattern;
-import org.bolabaden.outrider.fleet.traefik.model.RouterOrder;
-import org.bolabaden.outrider.fleet.traefik.model.Rule.Match;
+import org.bolabaden.outrider.core.config.values.HostPattern;
+import org.bolabaden.outrider.features.fleet.traefik.model.RouterOrder;
+import org.bolabaden.outrider.features.fleet.traefik.model.Rule.Match;
 
 /**
  * Compares which router or service gets a request before and after the import. Traefik asks its routers by priority;

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.docker.Container;
-import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
-import org.bolabaden.outrider.fleet.traefik.model.Protocol;
-import org.bolabaden.outrider.fleet.traefik.model.Router;
+import org.bolabaden.outrider.features.fleet.docker.Container;
+import org.bolabaden.outrider.features.fleet.traefik.model.EntryPoint;
+import org.bolabaden.outrider.features.fleet.traefik.model.Protocol;
+import org.bolabaden.outrider.features.fleet.traefik.model.Router;
 
 /**
  * An entry point at which a router takes requests, with or without TLS. Routers compete only at the same entry point.

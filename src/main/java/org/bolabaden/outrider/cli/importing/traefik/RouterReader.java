@@ -6,14 +6,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.importing.draft.ImportedServiceDraft;
 import org.bolabaden.outrider.cli.importing.draft.RuleScope;
-import org.bolabaden.outrider.fleet.traefik.model.ConfigElement;
-import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
-import org.bolabaden.outrider.fleet.traefik.model.Middleware;
-import org.bolabaden.outrider.fleet.traefik.model.Protocol;
-import org.bolabaden.outrider.fleet.traefik.model.Router;
-import org.bolabaden.outrider.fleet.traefik.model.RouterChain;
-import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
-import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
+import org.bolabaden.outrider.features.fleet.traefik.model.ConfigElement;
+import org.bolabaden.outrider.features.fleet.traefik.model.EntryPoint;
+import org.bolabaden.outrider.features.fleet.traefik.model.Middleware;
+import org.bolabaden.outrider.features.fleet.traefik.model.Protocol;
+import org.bolabaden.outrider.features.fleet.traefik.model.Router;
+import org.bolabaden.outrider.features.fleet.traefik.model.RouterChain;
+import org.bolabaden.outrider.features.fleet.traefik.model.TlsOptions;
+import org.bolabaden.outrider.features.fleet.traefik.model.TraefikConfigTree;
 
 /** Makes a service of one router, with all that a request passes from the entry point to the server. Pure. */
 final class RouterReader {

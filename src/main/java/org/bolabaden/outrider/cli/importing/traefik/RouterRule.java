@@ -7,9 +7,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.importing.draft.RuleScope;
-import org.bolabaden.outrider.fleet.traefik.model.Router;
-import org.bolabaden.outrider.fleet.traefik.model.Rule;
-import org.bolabaden.outrider.fleet.traefik.model.RuleException;
+import org.bolabaden.outrider.features.fleet.traefik.model.Router;
+import org.bolabaden.outrider.features.fleet.traefik.model.Rule;
+import org.bolabaden.outrider.features.fleet.traefik.model.RuleException;
 
 /**
  * A router's rule in the terms of services.yaml. Pure.

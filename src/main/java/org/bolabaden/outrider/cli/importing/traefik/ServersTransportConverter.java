@@ -3,9 +3,9 @@ package org.bolabaden.outrider.cli.importing.traefik;
 import java.time.Duration;
 import java.util.List;
 import org.bolabaden.outrider.cli.importing.draft.ImportedServiceDraft;
-import org.bolabaden.outrider.config.registry.yaml.DurationText;
-import org.bolabaden.outrider.fleet.traefik.model.Protocol;
-import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
+import org.bolabaden.outrider.core.config.yaml.DurationText;
+import org.bolabaden.outrider.features.fleet.traefik.model.Protocol;
+import org.bolabaden.outrider.features.fleet.traefik.model.TraefikConfigTree;
 
 /**
  * Converts a servers transport of Traefik into keys of services.yaml, which say how the edge connects to the backends.

@@ -14,10 +14,10 @@ import org.bolabaden.outrider.cli.importing.draft.ImportResult;
 import org.bolabaden.outrider.cli.importing.draft.ImportResult.LeftOut;
 import org.bolabaden.outrider.cli.importing.draft.ImportedServiceDraft;
 import org.bolabaden.outrider.cli.importing.draft.RuleScope;
-import org.bolabaden.outrider.config.registry.load.RegistryTextValidator;
-import org.bolabaden.outrider.fleet.docker.Container;
-import org.bolabaden.outrider.fleet.traefik.model.Router;
-import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
+import org.bolabaden.outrider.core.config.load.RegistryTextValidator;
+import org.bolabaden.outrider.features.fleet.docker.Container;
+import org.bolabaden.outrider.features.fleet.traefik.model.Router;
+import org.bolabaden.outrider.features.fleet.traefik.model.TraefikConfigTree;
 
 /** Finds the services of one Traefik in its files, its containers and its API together. */
 public final class TraefikConfigImporter {

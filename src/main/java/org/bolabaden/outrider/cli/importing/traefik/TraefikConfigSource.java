@@ -8,10 +8,10 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.importing.draft.ImportResult;
 import org.bolabaden.outrider.cli.importing.draft.ImportResult.LeftOut;
-import org.bolabaden.outrider.fleet.traefik.model.ConfigElement;
-import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
-import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
-import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
+import org.bolabaden.outrider.features.fleet.traefik.model.ConfigElement;
+import org.bolabaden.outrider.features.fleet.traefik.model.FileConfigParser;
+import org.bolabaden.outrider.features.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.features.fleet.traefik.model.TraefikConfigTree;
 
 /**
  * The configuration that one file, one container or the API gives to Traefik.

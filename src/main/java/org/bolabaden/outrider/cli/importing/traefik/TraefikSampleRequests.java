@@ -5,9 +5,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.values.HostPattern;
-import org.bolabaden.outrider.fleet.traefik.model.Rule;
-import org.bolabaden.outrider.fleet.traefik.model.Rule.Match;
+import org.bolabaden.outrider.core.config.values.HostPattern;
+import org.bolabaden.outrider.features.fleet.traefik.model.Rule;
+import org.bolabaden.outrider.features.fleet.traefik.model.Rule.Match;
 
 /**
  * The sample hosts and paths with which the import tries out Traefik's rules: one for each group of requests that the

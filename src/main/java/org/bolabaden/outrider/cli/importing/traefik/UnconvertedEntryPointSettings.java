@@ -2,8 +2,8 @@ package org.bolabaden.outrider.cli.importing.traefik;
 
 import java.util.List;
 import org.bolabaden.outrider.cli.importing.draft.ImportedServiceDraft;
-import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
-import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
+import org.bolabaden.outrider.features.fleet.traefik.model.EntryPoint;
+import org.bolabaden.outrider.features.fleet.traefik.model.TraefikConfigTree;
 
 /** Reports the settings of a router's Traefik entry point that the imported service loses. */
 final class UnconvertedEntryPointSettings {

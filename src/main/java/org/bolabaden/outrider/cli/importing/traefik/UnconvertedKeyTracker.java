@@ -6,7 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
+import org.bolabaden.outrider.features.fleet.traefik.model.TraefikConfigTree;
 
 /**
  * The keys of one definition that no code has taken yet. A converter gets values only by taking them, and any key that

@@ -13,7 +13,7 @@ import java.util.List;
 import org.bolabaden.outrider.cli.importing.ServiceImporter;
 import org.bolabaden.outrider.cli.importing.TraefikOriginal;
 import org.bolabaden.outrider.cli.importing.draft.ImportedRegistryWriter;
-import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.core.config.Registry;
 import org.junit.jupiter.api.Test;
 
 /** The settings of a router and of what it leads to that leave it out, close its service, or get a comment. */

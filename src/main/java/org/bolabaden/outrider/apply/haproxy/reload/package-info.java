@@ -1,8 +1,0 @@
-/**
- * Reloads HAProxy after its file was replaced. In comes the new file; out goes the proof that a new worker runs it, or
- * the reason why HAProxy has kept the old one.
- */
-@NullMarked
-package org.bolabaden.outrider.apply.haproxy.reload;
-
-import org.jspecify.annotations.NullMarked;

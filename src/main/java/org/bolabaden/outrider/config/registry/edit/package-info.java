@@ -1,8 +1,0 @@
-/**
- * Writes a node into the files of a registry, changes its address, and takes it out again. The user's comments, order
- * and spelling stay as they are.
- */
-@NullMarked
-package org.bolabaden.outrider.config.registry.edit;
-
-import org.jspecify.annotations.NullMarked;

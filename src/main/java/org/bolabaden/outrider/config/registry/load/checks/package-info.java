@@ -1,8 +1,0 @@
-/**
- * Defines the keys of {@code check:}, with one schema for each kind of check. In come the keys that are written at each
- * level; out goes a check with what it inherits, or errors with their places.
- */
-@NullMarked
-package org.bolabaden.outrider.config.registry.load.checks;
-
-import org.jspecify.annotations.NullMarked;

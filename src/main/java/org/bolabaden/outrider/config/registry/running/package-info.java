@@ -1,8 +1,0 @@
-/**
- * The registry in force. This package decides whether the files take effect, saves earlier registries, and rolls back
- * to them.
- */
-@NullMarked
-package org.bolabaden.outrider.config.registry.running;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * The small values that services, settings and routes share: names, addresses, weights and maintenance windows. Each is
- * immutable, and depends on no other part of the configuration.
- */
-@NullMarked
-package org.bolabaden.outrider.config.registry.values;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,120 @@
+package org.bolabaden.outrider.core.config.yaml;
+
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.bolabaden.outrider.core.config.yaml.YamlNode.Scalar;
+import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
+import org.bolabaden.outrider.support.observe.PrintableText;
+import org.snakeyaml.engine.v2.exceptions.Mark;
+import org.snakeyaml.engine.v2.nodes.Tag;
+
+/** Builds the nodes of a {@link YamlNode} tree, and refuses YAML features that Outrider's files may not use. */
+record YamlTreeBuilder(Path file, ErrorCollector errors) implements BoundedYamlParser.Builder<YamlNode> {
+    private static final Map<Tag, Scalar.Type> TYPES = Map.of(
+            Tag.STR, Scalar.Type.TEXT,
+            Tag.INT, Scalar.Type.WHOLE_NUMBER,
+            Tag.FLOAT, Scalar.Type.NUMBER,
+            Tag.BOOL, Scalar.Type.TRUTH,
+            Tag.NULL, Scalar.Type.NOTHING,
+            Tag.ENV_TAG, Scalar.Type.VARIABLE);
+    private static final Pattern OWN_TAG = Pattern.compile("tag:yaml\\.org,2002:([a-z]{1,9})");
+
+    @Override
+    public YamlNode scalar(Mark at, String text, Tag tag) {
+        SourcePosition position = place(at);
+        Scalar.Type type = TYPES.get(tag);
+        if (type == null) {
+            return refused(tag, position);
+        }
+        for (int i = 0; i < text.length(); i = text.offsetByCodePoints(i, 1)) {
+            int c = text.codePointAt(i);
+            if (PrintableText.isHidden(c)) {
+                errors.add(
+                        position,
+                        "the value has the invisible character U+%04X, expected visible text on one line".formatted(c));
+                return new YamlNode.Refused(position);
+            }
+        }
+        return new Scalar(position, text, type);
+    }
+
+    @Override
+    public YamlNode sequence(Mark at, List<YamlNode> items, Tag tag) {
+        return tag.equals(Tag.SEQ) ? new YamlNode.Sequence(place(at), items) : refused(tag, place(at));
+    }
+
+    @Override
+    public YamlNode mapping(Mark at, List<BoundedYamlParser.Pair<YamlNode>> pairs, List<YamlNode> merged, Tag tag) {
+        if (!tag.equals(Tag.MAP)) {
+            return refused(tag, place(at));
+        }
+        Map<String, YamlNode.Entry> entries = new LinkedHashMap<>();
+        for (BoundedYamlParser.Pair<YamlNode> pair : pairs) {
+            switch (pair.key()) {
+                case Scalar key
+                when key.type() == Scalar.Type.TEXT -> add(new YamlNode.Entry(key, pair.value()), entries);
+                case Scalar other ->
+                    errors.add(
+                            other.position(),
+                            "the key"
+                                    + (ConfigExcerptRedactor.isAmount(other.text())
+                                            ? " " + PrintableText.text(other.text())
+                                            : "")
+                                    + " is not text, expected a name (in quotes)");
+                case YamlNode.Refused reported -> {}
+                default -> errors.add(pair.key().position(), "the key is not text, expected a name");
+            }
+        }
+        merged.forEach(value -> merge(value, entries));
+        return new YamlNode.Mapping(place(at), List.copyOf(entries.values()));
+    }
+
+    private void add(YamlNode.Entry entry, Map<String, YamlNode.Entry> entries) {
+        String name = entry.key().text();
+        YamlNode.Entry first = entries.putIfAbsent(name, entry);
+        if (first != null) {
+            errors.add(
+                    entry.key().position(),
+                    "duplicate key" + (ConfigExcerptRedactor.isName(name) ? " '" + name + "'" : "") + ", already at "
+                            + first.key().position());
+        }
+    }
+
+    private YamlNode refused(Tag tag, SourcePosition position) {
+        // Only YAML's own tags are quoted. Any other word that begins with an exclamation mark might be a secret.
+        Matcher own = OWN_TAG.matcher(tag.getValue());
+        errors.add(
+                position,
+                (own.matches() ? "the tag !!" + own.group(1) : YamlReader.FOREIGN_TAG)
+                        + " is not supported, expected a plain value");
+        return new YamlNode.Refused(position);
+    }
+
+    /**
+     * Merges the keys that are not present yet, as Compose does: the mapping's own keys win, then the merged mappings
+     * in their order.
+     */
+    private void merge(YamlNode value, Map<String, YamlNode.Entry> entries) {
+        switch (value) {
+            case YamlNode.Mapping mapping ->
+                mapping.entries()
+                        .forEach(entry -> entries.putIfAbsent(entry.key().text(), entry));
+            case YamlNode.Sequence several
+            when several.items().stream().noneMatch(YamlNode.Sequence.class::isInstance) ->
+                several.items().forEach(one -> merge(one, entries));
+            case YamlNode.Refused reported -> {}
+            default ->
+                errors.add(
+                        value.position(),
+                        "'<<' merges " + value.shown() + ", expected a mapping or a list of mappings");
+        }
+    }
+
+    private SourcePosition place(Mark at) {
+        return new SourcePosition(file, at.getLine() + 1, at.getColumn() + 1);
+    }
+}

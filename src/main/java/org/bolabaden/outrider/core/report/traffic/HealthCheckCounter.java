@@ -1,0 +1,101 @@
+package org.bolabaden.outrider.core.report.traffic;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.bolabaden.outrider.core.config.Backend;
+import org.bolabaden.outrider.core.config.Registry;
+import org.bolabaden.outrider.core.config.Service;
+import org.bolabaden.outrider.core.config.routes.HopHeaders;
+import org.bolabaden.outrider.core.config.values.ServiceName;
+import org.bolabaden.outrider.core.health.probe.FailureReason;
+import org.bolabaden.outrider.core.health.probe.ProbeRequestCountExchange;
+import org.bolabaden.outrider.core.health.probe.ProbeResult;
+
+/** Counts this node's checks: those that failed, and those that an owner's Traefik takes for clients. Never blocks. */
+public final class HealthCheckCounter {
+    private static final int FIRST_ERROR = 500;
+    // A broken hop answers so. The owner has not counted that request, so a report of it would cancel one of its
+    // clients.
+    private static final Set<Integer> OF_A_GATEWAY = Set.of(502, 503, 504);
+
+    private final Supplier<Registry> registry;
+    private final ProbeRequestCountExchange exchange;
+    final ProxyProbeCountSubtractor atHaproxy = new ProxyProbeCountSubtractor();
+    final ProxyProbeCountSubtractor atTraefik = new ProxyProbeCountSubtractor();
+    private final Map<ServiceName, Long> failures = new ConcurrentHashMap<>();
+
+    public HealthCheckCounter(Supplier<Registry> registry, ProbeRequestCountExchange exchange) {
+        this.registry = registry;
+        this.exchange = exchange;
+    }
+
+    /** Takes the result of a check that was really sent. */
+    public void sent(Backend backend, ProbeResult result) {
+        if (backend.url().isEmpty() || !hasMetARouter(result) || !isDiscovered(backend)) {
+            return;
+        }
+        ProbeRequestCountExchange.Checked check =
+                new ProbeRequestCountExchange.Checked(backend.id().service(), result.status() >= FIRST_ERROR);
+        ProbeResult.Timings took = result.timings();
+        // The TCP handshake takes one round trip, which Traefik's own measure of the request does not have.
+        double seconds = Math.max(0, took.total() - took.dns() - took.tls() - 2 * took.connect()) / 1e9;
+        if (backend.local()) {
+            exchange.madeHere(check, seconds);
+        } else {
+            exchange.madeAt(backend.node(), check, seconds);
+        }
+    }
+
+    /**
+     * Traefik also counts a request whose client has left. It does not count the response of a node without the
+     * container.
+     */
+    private static boolean hasMetARouter(ProbeResult result) {
+        return result.status() == 0
+                ? result.failure()
+                        .map(FailureReason::kind)
+                        .filter(FailureReason.Kind.RESPONSE_TIMEOUT::equals)
+                        .isPresent()
+                : result.status() != HopHeaders.ABSENT;
+    }
+
+    /** Takes a request that went through one of this node's proxies, which has counted it like a client's. */
+    public void probed(Backend backend, boolean byHaproxy, int status, Duration took) {
+        ProbeRequestCountExchange.Checked check =
+                new ProbeRequestCountExchange.Checked(backend.id().service(), status >= FIRST_ERROR);
+        if (!isDiscovered(backend)) {
+            (byHaproxy ? atHaproxy : atTraefik).add(backend.id().service(), check.failed());
+        } else if (backend.local()) {
+            exchange.madeHere(check, took.toNanos() / 1e9);
+        } else if (!OF_A_GATEWAY.contains(status)) {
+            exchange.madeAt(backend.node(), check, took.toNanos() / 1e9);
+        }
+    }
+
+    private boolean isDiscovered(Backend backend) {
+        return registry.get()
+                .service(backend.id().service())
+                .flatMap(Service::route)
+                .isPresent();
+    }
+
+    /** Takes a result by which a backend is judged, also one that follows from a cheaper check. */
+    public void judged(Backend backend, ProbeResult result) {
+        if (result.failure().isPresent() && !result.failure().get().isAbsence()) {
+            failures.merge(backend.id().service(), 1L, Long::sum);
+        }
+    }
+
+    long failures(ServiceName service) {
+        return failures.getOrDefault(service, 0L);
+    }
+
+    void keepOnly(Set<ServiceName> services) {
+        failures.keySet().retainAll(services);
+        atHaproxy.forgetOld();
+        atTraefik.forgetOld();
+    }
+}

@@ -1,5 +1,0 @@
-/** Reads this node's Traefik, and counts its requests. */
-@NullMarked
-package org.bolabaden.outrider.features.traefik;
-
-import org.jspecify.annotations.NullMarked;

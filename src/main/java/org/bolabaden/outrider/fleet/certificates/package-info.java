@@ -1,8 +1,0 @@
-/**
- * The certificates that the nodes hold, as each node reports them to its peers. A report is sent unencrypted, so no
- * value here holds a key.
- */
-@NullMarked
-package org.bolabaden.outrider.fleet.certificates;
-
-import org.jspecify.annotations.NullMarked;

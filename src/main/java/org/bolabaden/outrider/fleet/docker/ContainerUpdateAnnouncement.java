@@ -1,8 +1,0 @@
-package org.bolabaden.outrider.fleet.docker;
-
-/**
- * What a node tells its peers of one update.
- *
- * @param number tells it from the last update of the same container, since a peer may miss the steps between
- */
-public record ContainerUpdateAnnouncement(ContainerUpdatePhase phase, long number) {}

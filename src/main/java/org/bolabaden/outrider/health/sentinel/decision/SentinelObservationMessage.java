@@ -1,6 +1,0 @@
-package org.bolabaden.outrider.health.sentinel.decision;
-
-import org.bolabaden.outrider.config.registry.values.ServiceName;
-
-/** A message on the channel {@code sentinel-signals}: one observation about one service's primary. */
-public record SentinelObservationMessage(ServiceName service, SentinelObservation observation) {}

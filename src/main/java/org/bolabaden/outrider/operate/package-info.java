@@ -1,5 +1,0 @@
-/** Carries out an operator's drains and reloads, and waits until they are planned. */
-@NullMarked
-package org.bolabaden.outrider.operate;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Reads the core's stages and the features' findings into the state from which the overview is judged. */
-@NullMarked
-package org.bolabaden.outrider.report.stages;
-
-import org.jspecify.annotations.NullMarked;

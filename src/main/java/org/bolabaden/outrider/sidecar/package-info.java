@@ -1,8 +1,0 @@
-/**
- * Wires the core of {@code outrider run}: it creates the stages, connects them to each other, and offers the places where
- * features plug in. It decides nothing itself.
- */
-@NullMarked
-package org.bolabaden.outrider.sidecar;
-
-import org.jspecify.annotations.NullMarked;
