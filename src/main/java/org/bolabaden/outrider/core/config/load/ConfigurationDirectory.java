@@ -46,7 +46,7 @@ public final class ConfigurationDirectory {
     // The single file that is being checked, which takes the place of the usual file of its kind.
     private final Map<ConfigFileKind, Path> given;
     private volatile Set<Path> registryPaths = Set.of();
-    private volatile RegistryLoadCache lastGood = RegistryLoadCache.NONE;
+    private volatile Registry lastGood = Registry.EMPTY;
 
     /**
      * Creates the object without reading any file.
@@ -135,8 +135,7 @@ public final class ConfigurationDirectory {
      */
     public Registry registryOf(Path source, NodeSettings settings) throws ConfigurationException {
         ErrorCollector errors = new ErrorCollector();
-        Registry registry = loader(Origin.GENERATION, source, settings, RegistryLoadCache.NONE, errors)
-                .load(source)
+        Registry registry = loader(Origin.GENERATION, source, settings, errors).load(source, Registry.EMPTY)
                 .registry();
         errors.throwIfAny();
         return registry;
@@ -150,8 +149,7 @@ public final class ConfigurationDirectory {
     public Optional<Registry> wholeCopy(Path source, NodeSettings settings, Set<String> names, String version)
             throws ConfigurationException {
         ErrorCollector errors = new ErrorCollector();
-        LoadedRegistry loaded = loader(Origin.GENERATION, source, settings, RegistryLoadCache.NONE, errors)
-                .load(source);
+        LoadedRegistry loaded = loader(Origin.GENERATION, source, settings, errors).load(source, Registry.EMPTY);
         errors.throwIfAny();
         return loaded.contents().keySet().equals(names)
                         && loaded.registry().version().equals(version)
@@ -326,18 +324,11 @@ public final class ConfigurationDirectory {
             registryPaths = locator.watched();
             return new LoadedRegistry(Registry.EMPTY, "", Collections.emptySortedMap());
         }
-        RegistryLoadCache earlier = lastGood.under(settings.rights());
         ErrorCollector found = new ErrorCollector();
-        RegistryLoader loader = loader(Origin.USER, file.get(), settings, earlier, found);
-        LoadedRegistry loaded = loader.load(file.get());
-        if (!found.none() && !earlier.files().isEmpty()) {
-            // Only a load of the whole text has the right places and words for an error.
-            found = new ErrorCollector();
-            loader = loader(Origin.USER, file.get(), settings, RegistryLoadCache.NONE, found);
-            loaded = loader.load(file.get());
-        }
-        if (found.none()) {
-            lastGood = loader.forNextLoad(loaded.registry());
+RegistryLoader loader = loader(Origin.USER, file.get(), settings, found);
+LoadedRegistry loaded = loader.load(file.get(), lastGood);
+if (found.none()) {
+            lastGood = loaded.registry();
         }
         errors.addAll(found);
         Set<Path> paths = new TreeSet<>(loader.watched());
@@ -356,15 +347,13 @@ public final class ConfigurationDirectory {
     }
 
     private RegistryLoader loader(
-            Origin origin, Path source, NodeSettings settings, RegistryLoadCache earlier, ErrorCollector errors) {
+            Origin origin, Path source, NodeSettings settings,  ErrorCollector errors) {
         return new RegistryLoader(
                 origin,
                 source,
                 new YamlFileDecodeOptions(
                         directory, KnownConfigKeys::has, Optional.of(new RegistryRightsCheck(settings.rights()))),
-                new RegistryAssembler(settings, errors),
-                earlier,
-                errors);
+                new RegistryAssembler(settings, errors), errors);
     }
 
     private Optional<DistributionSettings> distribution(ErrorCollector errors) {

@@ -62,8 +62,7 @@ public final class RegistryLoader {
     private final ErrorCollector errors;
     private final RegistryAssembler assembler;
     private final YamlFileDecodeOptions options;
-    private final RegistryLoadCache earlier;
-    private final Map<Path, ParsedServicesCache> files = new HashMap<>();
+    
     private final IncludedFileFinder finder = new IncludedFileFinder();
     private final Set<Path> begun = new HashSet<>();
     private final Set<Path> watched = new TreeSet<>();
@@ -76,9 +75,9 @@ public final class RegistryLoader {
             Path source,
             YamlFileDecodeOptions options,
             RegistryAssembler assembler,
-            RegistryLoadCache earlier,
+            
             ErrorCollector errors) {
-        this.earlier = earlier;
+        
         this.origin = origin;
         this.base = Optional.ofNullable(source.getParent()).orElse(Path.of(""));
         this.errors = errors;
@@ -86,20 +85,17 @@ public final class RegistryLoader {
         this.options = options;
     }
 
-    /**
-     * Returns the registry with the bytes that it was read from. The result is valid only if no error was reported.
-     * The errors are fit to be shown only if the loader was given no earlier load.
-     */
-    LoadedRegistry load(Path source) {
-        read(source, RegistrySchema.ROOT, new ArrayList<>());
-        Registry registry = assembler.build(ContentHash.of(contents), earlier::shared);
-        return new LoadedRegistry(registry, base.relativize(source).toString(), contents);
-    }
+/**
+ * Returns the registry with the bytes that it was read from. The result is valid only if no error was reported.
+ *
+ * @param earlier an unchanged service keeps its object of that registry, so that later comparisons succeed at once
+ */
+LoadedRegistry load(Path source, Registry earlier) {
+read(source, RegistrySchema.ROOT, new ArrayList<>());
+Registry registry = assembler.build(ContentHash.of(contents), service -> earlier.service(service.name()).filter(service::equals).orElse(service));
+return new LoadedRegistry(registry, base.relativize(source).toString(), contents);
+}
 
-    /** Returns what the next load can use of this one, which has made that registry. */
-    RegistryLoadCache forNextLoad(Registry made) {
-        return new RegistryLoadCache(options.rightsCheck().map(RegistryRightsCheck::rights), files, made.services());
-    }
 
     /** Every file that was read or looked for, and every directory where a further one could match. */
     Set<Path> watched() {
@@ -148,21 +144,8 @@ public final class RegistryLoader {
     private Optional<DecodedRegistryFile> decode(
             SourceFile source, FixedKeyMappingSchema<DecodedRegistryFile> schema, boolean included) {
         ErrorCollector own = new ErrorCollector();
-        Optional<ParsedServicesCache.Shortened> text = source.text(own).map(earlier.of(source.path())::shorten);
-        Optional<YamlNode> tree = text.flatMap(some -> new YamlReader(own, options.keys()).parse(source, some.text()));
-        NavigableSet<Integer> linesWithFiles = new TreeSet<>();
-        YamlDecodeCursor cursor =
-                new YamlDecodeCursor(own, options.telling(position -> linesWithFiles.add(position.line())));
-        Optional<DecodedRegistryFile> written = tree.flatMap(read -> schema.decode(read, cursor));
-        if (written.isPresent() && own.none()) {
-            Optional<ParsedServicesCache> all = text.orElseThrow()
-                    .complete(written.get().services(), tree.orElseThrow().size(), linesWithFiles);
-            values += all.map(ParsedServicesCache::maxValues).orElse(0);
-            all.ifPresentOrElse(
-                    services -> files.put(source.path(), services),
-                    () -> errors.add(SourcePosition.startOf(source.path()), "must be read as a whole"));
-            return all.map(services -> new DecodedRegistryFile(written.get().keys(), services.services()));
-        }
+        Optional<YamlNode> tree = new YamlReader(own, options.keys()).read(source);
+Optional<DecodedRegistryFile> written = tree.flatMap(read -> schema.decode(read, new YamlDecodeCursor(own, options)));
         values += tree.map(YamlNode::size).orElse(0);
         if (!own.none()
                 && (included

@@ -39,8 +39,7 @@ public record YamlReader(ErrorCollector errors, Predicate<String> keys) {
                 .isPresent();
     }
 
-    /** Parses a text in place of the file's own. */
-    public Optional<YamlNode> parse(SourceFile file, String text) {
+    private Optional<YamlNode> parse(SourceFile file, String text) {
         // Errors in values are collected separately, and dropped if the file turns out not to be valid YAML.
         ErrorCollector inValues = new ErrorCollector();
         try {
