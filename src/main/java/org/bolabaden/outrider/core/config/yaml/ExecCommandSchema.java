@@ -10,7 +10,7 @@ public final class ExecCommandSchema {
             "a program name or argument",
             "text of 1 to 4096 characters",
             text -> Optional.of(text).filter(t -> !t.isEmpty() && t.length() <= 4096 && t.indexOf('\0') < 0),
-            schema -> schema.put("minLength", 1).put("maxLength", 4096));
+            schema -> schema.put("minLength", 1).put("maxLength", 4096)).ofLines();
 
     private ExecCommandSchema() {}
 

@@ -52,6 +52,7 @@ public sealed interface YamlNode {
          */
         public enum Type {
             TEXT("text"),
+LINES("several lines"),
             WHOLE_NUMBER("a number"),
             NUMBER("a number"),
             TRUTH("a boolean"),
@@ -99,7 +100,7 @@ public sealed interface YamlNode {
         }
 
         private boolean isText() {
-            return type == Type.TEXT || type == Type.ANY;
+            return type == Type.TEXT || type == Type.LINES || type == Type.ANY;
         }
     }
 

@@ -40,16 +40,15 @@ public record YamlReader(ErrorCollector errors, Predicate<String> keys) {
     }
 
     private Optional<YamlNode> parse(SourceFile file, String text) {
-        // Errors in values are collected separately, and dropped if the file turns out not to be valid YAML.
-        ErrorCollector inValues = new ErrorCollector();
+        YamlTreeBuilder builder = new YamlTreeBuilder(file.path());
         try {
             Optional<YamlNode> root = new BoundedYamlParser<>(
-                            text, new JsonSchema(), MAX_VALUES, new YamlTreeBuilder(file.path(), inValues))
+                            text, new JsonSchema(), MAX_VALUES, builder)
                     .document();
             if (root.isEmpty()) {
                 errors.add(SourcePosition.startOf(file.path()), "the file is empty, expected a mapping");
             }
-            errors.addAll(inValues);
+            root.ifPresent(tree -> builder.report(tree, errors));
             return root.filter(tree -> !(tree instanceof YamlNode.Refused));
         } catch (BoundedYamlParser.RefusedException refused) {
             errors.add(place(file, refused.getProblemMark()), refused.getProblem());
