@@ -1,11 +1,16 @@
 package org.bolabaden.outrider.cli.change;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Scanner;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.BaseCommand;
@@ -15,6 +20,9 @@ import org.bolabaden.outrider.core.config.settings.DiscoverySettings;
 import org.bolabaden.outrider.core.config.settings.NodeSettings;
 import org.bolabaden.outrider.core.config.settings.ProxyKind;
 import org.bolabaden.outrider.core.config.yaml.DurationText;
+import org.bolabaden.outrider.features.fleet.docker.ContainerRun;
+import org.bolabaden.outrider.support.observe.PrintableText;
+import org.bolabaden.outrider.support.process.ProcessRunner;
 import org.bolabaden.outrider.support.process.ShellWords;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -178,5 +186,102 @@ public final class RedeployCommand extends BaseCommand {
             next = System.in.read();
         }
         return first == 'y' || first == 'Y';
+    }
+
+    /**
+     * Asks the installer's wrapper, {@code helm-free-deploy/outrider/command.in}, since Outrider's own container may not use
+     * Docker. Each request is a line on standard output, and its exit code a line on standard input. Any other line, or the end of
+     * the input, says that the user has pressed Ctrl-C.
+     */
+    static final class WrapperHostCommands implements HostCommands {
+
+        private final Terminal terminal;
+        private final BlockingQueue<Integer> exitCodes = new LinkedBlockingQueue<>();
+
+        /** Begins to listen. Ctrl-C interrupts the caller's thread. */
+        WrapperHostCommands(Terminal terminal) {
+            this.terminal = terminal;
+            Thread worker = Thread.currentThread();
+            Thread.ofPlatform().daemon().name("wrapper").start(() -> {
+                new Scanner(System.in, StandardCharsets.UTF_8)
+                        .tokens()
+                        .takeWhile(line -> line.matches("[0-9]{1,3}"))
+                        .map(Integer::valueOf)
+                        .forEach(exitCodes::add);
+                worker.interrupt();
+            });
+        }
+
+        private int ask(String request) throws InterruptedException {
+            terminal.err().flush();
+            System.out.println(request);
+            System.out.flush();
+            return exitCodes.take();
+        }
+
+        @Override
+        public int runCommand() throws InterruptedException {
+            return ask("run");
+        }
+
+        @Override
+        public void printLog(ContainerRun container) throws InterruptedException {
+            var _ = ask("logs " + container.id());
+        }
+
+        @Override
+        public boolean passesHealthCheck(ContainerRun container) throws InterruptedException {
+            return ask("check " + container.id()) == 0;
+        }
+    }
+
+    /** Runs the commands as children of this process. */
+    record DirectHostCommands(Terminal terminal, List<String> command) implements HostCommands {
+
+        private static final int LOG_LINES = 20;
+        private static final int MAX_LINE = 500;
+        private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+        @Override
+        public int runCommand() throws IOException, InterruptedException {
+            Process process = new ProcessBuilder(command).inheritIO().start();
+            try {
+                return process.waitFor();
+            } catch (InterruptedException stopped) {
+                // Ctrl-C reaches the child too, so it gets time to clean up and to print before Outrider does.
+                if (!process.waitFor(TIMEOUT)) {
+                    process.destroy();
+                }
+                throw stopped;
+            }
+        }
+
+        @Override
+        public void printLog(ContainerRun container) {
+            docker(List.of("logs", "--tail", String.valueOf(LOG_LINES), "--", container.name()))
+                    .ifPresentOrElse(
+                            ended -> ended.output()
+                                    .lines()
+                                    .forEach(line -> terminal.say("  " + PrintableText.line(line, MAX_LINE))),
+                            () -> terminal.say("  'docker logs' could not be run"));
+        }
+
+        @Override
+        public boolean passesHealthCheck(ContainerRun container) {
+            return docker(Stream.concat(Stream.of("exec", container.id()), container.healthCheck().stream())
+                            .toList())
+                    .filter(ended -> ended.exit() == 0)
+                    .isPresent();
+        }
+
+        private static Optional<ProcessRunner.Result.Ended> docker(List<String> words) {
+            try (ProcessRunner runner = new ProcessRunner()) {
+                List<String> all =
+                        Stream.concat(Stream.of("docker"), words.stream()).toList();
+                return runner.run(all, Map.of(), TIMEOUT) instanceof ProcessRunner.Result.Ended ended
+                        ? Optional.of(ended)
+                        : Optional.empty();
+            }
+        }
     }
 }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.core.config.settings.TraefikVersion;
 import org.bolabaden.outrider.features.fleet.traefik.model.EntryPoint;
+import org.bolabaden.outrider.features.fleet.traefik.model.TraefikConfigTree;
 
 /** What one Traefik lacks to be a node's, and how Outrider has to be set up beside it. */
 public final class TraefikRequirements {
@@ -53,7 +54,7 @@ public final class TraefikRequirements {
         Map<String, EntryPoint> entryPoints = settings.entryPoints();
         ports = PublicEntryPoints.find(traefik, entryPoints, address, changes);
         ports.ofHops().forEach(entryPoint -> trusted.check(entryPoint, changes));
-        resolver = AcmeResolverCheck.check(settings.tree(), entryPoints, ports.secure(), changes);
+        resolver = check(settings.tree(), entryPoints, ports.secure(), changes);
         warnOfRelease();
     }
 
@@ -122,5 +123,51 @@ public final class TraefikRequirements {
                 .map(EntryPoint::name)
                 .filter(name -> resolver.isPresent() || !guessed.equals(Optional.of(name)))
                 .orElse("");
+    }
+
+    /**
+     * Adds to {@code changes} the settings that the resolvers' ACME challenges need. Returns the resolver that should
+     * order certificates for the host names of other nodes.
+     */
+    private static Optional<String> check(
+            TraefikConfigTree settings,
+            Map<String, EntryPoint> entryPoints,
+            Optional<EntryPoint> secure,
+            RequiredTraefikChanges changes) {
+        TraefikConfigTree resolvers = settings.at("certificatesResolvers");
+        List<String> names = resolvers.keys().stream()
+                .filter(name -> resolvers.at(name, "acme").exists())
+                .toList();
+        names.forEach(name -> checkChallenge(name, resolvers.at(name, "acme"), entryPoints, changes));
+        Optional<String> chosen = secure.map(entryPoint -> entryPoint
+                        .definition()
+                        .at("http", "tls", "certResolver")
+                        .text())
+                .filter(name -> !name.isEmpty())
+                .or(() -> names.size() == 1 ? Optional.of(names.getFirst()) : Optional.empty());
+        if (chosen.isEmpty() && names.size() > 1) {
+            changes.warnings.add("Traefik has several certificate resolvers (" + String.join(", ", names)
+                    + "): set traefik.cert_resolver in watcher.yaml to the one that should get certificates for the"
+                    + " other nodes' sites");
+        }
+        // Choose no resolver without an HTTPS entry point, or with TLS-ALPN-01: its orders would fail and use up the
+        // CA's rate limits.
+        return chosen.filter(name -> secure.isPresent()
+                && !resolvers.at(name, "acme", "tlsChallenge").exists());
+    }
+
+    private static void checkChallenge(
+            String name, TraefikConfigTree acme, Map<String, EntryPoint> entryPoints, RequiredTraefikChanges changes) {
+        if (acme.at("tlsChallenge").exists()) {
+            changes.warnings.add("the resolver " + name + " uses TLS-ALPN-01, which fails whenever the CA asks"
+                    + " another node: give it a dnsChallenge or an httpChallenge in place of its tlsChallenge");
+        }
+        Optional.ofNullable(
+                        entryPoints.get(acme.at("httpChallenge", "entryPoint").text()))
+                .filter(entryPoint ->
+                        !entryPoint.definition().at("allowACMEByPass").exists())
+                .map(entryPoint -> RequiredTraefikSetting.on("entryPoints", entryPoint.name(), "allowACMEByPass"))
+                .filter(setting -> !changes.settings.contains(setting))
+                .ifPresent(changes.settings::add);
     }
 }

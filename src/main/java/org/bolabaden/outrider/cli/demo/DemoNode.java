@@ -3,10 +3,12 @@ package org.bolabaden.outrider.cli.demo;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.process.NativeImageDetector;
 
 /**
  * One of the demo's nodes.
@@ -107,7 +109,7 @@ record DemoNode(int number, Path directory) {
     }
 
     DemoProcesses.Job outrider() {
-        return daemon("outrider", SelfLaunchCommandLine.with("run", "--config", directory.toString()));
+        return daemon("outrider", with("run", "--config", directory.toString()));
     }
 
     DemoProcesses.Job daemon(String what, List<String> command) {
@@ -118,7 +120,7 @@ record DemoNode(int number, Path directory) {
     DemoProcesses.Job backend(String what, String address, int port) {
         return server(
                 what,
-                SelfLaunchCommandLine.with(
+                with(
                         "demo-backend",
                         "--address=" + address,
                         "--port=" + port,
@@ -129,5 +131,22 @@ record DemoNode(int number, Path directory) {
     /** A process whose death causes a failover. */
     DemoProcesses.Job server(String what, List<String> command) {
         return new DemoProcesses.Job(job(what), command, directory.resolve(what + ".log"), BACKEND_BACK_AFTER);
+    }
+
+    /** How this very program is started again with other arguments: the executable, or java with the same options. */
+    private static List<String> with(String... arguments) {
+        ProcessHandle.Info self = ProcessHandle.current().info();
+        List<String> command = new ArrayList<>();
+        command.add(self.command().orElseThrow());
+        if (!NativeImageDetector.IS_NATIVE) {
+            List<String> given = List.of(self.arguments().orElse(new String[0]));
+            int jar = given.indexOf("-jar");
+            if (jar < 0) {
+                throw new IllegalStateException("started without -jar: use ./outrider demo");
+            }
+            command.addAll(given.subList(0, jar + 2));
+        }
+        command.addAll(List.of(arguments));
+        return command;
     }
 }

@@ -8,6 +8,8 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.channels.Channels;
+import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,6 +17,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.support.process.SocketFile;
 
 /**
  * Answers the few requests that Traefik and Outrider send to Docker, so that they read the labels and learn of crashes.
@@ -50,7 +53,7 @@ final class FakeDockerApi {
         server = HttpServer.create(new InetSocketAddress(address, 0), 0);
         server.createContext("/", this::answer);
         server.start();
-        SocketRelay.start(socket, server.getAddress());
+        start(socket, server.getAddress());
     }
 
     String endpoint() {
@@ -159,5 +162,35 @@ final class FakeDockerApi {
                 .putObject("bridge")
                 .put("IPAddress", container.address());
         return json;
+    }
+
+    /** Listens at the path until this program ends. */
+    private static void start(Path path, InetSocketAddress server) throws IOException {
+        SocketFile socket = SocketFile.listen(path);
+        Thread.ofVirtual().name("demo-socket").start(() -> {
+            while (socket.channel().isOpen()) {
+                try {
+                    relay(socket.channel().accept(), server);
+                } catch (IOException failed) {
+                    // Its clients then report that nothing answers at the path.
+                    socket.close();
+                }
+            }
+        });
+    }
+
+    private static void relay(SocketChannel client, InetSocketAddress server) throws IOException {
+        SocketChannel upstream = SocketChannel.open(server);
+        Thread.ofVirtual().start(() -> copy(client, upstream));
+        Thread.ofVirtual().start(() -> copy(upstream, client));
+    }
+
+    private static void copy(SocketChannel from, SocketChannel to) {
+        try (from;
+                to) {
+            Channels.newInputStream(from).transferTo(Channels.newOutputStream(to));
+        } catch (IOException closed) {
+            // The other direction has ended the connection.
+        }
     }
 }

@@ -1,9 +1,14 @@
 package org.bolabaden.outrider.cli.everyday;
 
 import io.quarkus.runtime.Quarkus;
+import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -11,6 +16,8 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.client.StateDirectoryLock;
 import org.bolabaden.outrider.cli.command.BaseCommand;
 import org.bolabaden.outrider.cli.command.GettingStartedHint;
@@ -22,8 +29,11 @@ import org.bolabaden.outrider.core.config.yaml.ConfigurationException;
 import org.bolabaden.outrider.core.haproxy.socket.FollowingLimit;
 import org.bolabaden.outrider.core.haproxy.socket.OpenResponses;
 import org.bolabaden.outrider.core.sidecar.SidecarLaunchInputs;
+import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.events.EventJson;
 import org.bolabaden.outrider.support.events.RecordedEvent;
+import org.bolabaden.outrider.support.files.DurableDirectory;
+import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.process.ReloadSignalHandler;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -63,8 +73,7 @@ public final class RunCommand extends BaseCommand {
     @Override
     public Integer call() throws Exception {
         ReloadSignalHandler signals = ReloadSignalHandler.takeOver();
-        ConfigurationDirectory directory =
-                NonRootStateDirectoryFallback.ifNeeded(withOptions(files()), System.getenv());
+        ConfigurationDirectory directory = ifNeeded(withOptions(files()), System.getenv());
         NodeSettings settings = directory.settings();
         if (directory.isEmpty()
                 && new RegistryHistory(directory, settings.stateDir(), event -> {})
@@ -175,5 +184,101 @@ public final class RunCommand extends BaseCommand {
         };
         SidecarLaunchInputs.run(directory, settings, force, signals, logLine(settings), () -> Quarkus.run(null, ended));
         return exit[0];
+    }
+
+    /** Finds a place for the state of a plain user who follows a HAProxy, and who may not write /var/lib/outrider. */
+    private static ConfigurationDirectory ifNeeded(ConfigurationDirectory directory, Map<String, String> environment)
+            throws ConfigurationException {
+        NodeSettings settings = directory.settings();
+        Path usual = NodeSettings.USUAL_STATE_DIR;
+        if (!settings.haproxy().followed()
+                || !settings.stateDir().equals(usual)
+                || Files.isWritable(Files.exists(usual) ? usual : usual.resolveSibling(""))) {
+            return directory;
+        }
+        return ownUid().flatMap(uid -> Stream.of(
+                                Path.of(environment.getOrDefault("XDG_STATE_HOME", ""), "outrider"),
+                                Path.of(environment.getOrDefault("HOME", ""), ".local/state/outrider"),
+                                Path.of("/var/tmp/outrider-" + uid))
+                        .filter(place -> place.isAbsolute() && makeOwn(place, uid))
+                        .findFirst())
+                .map(place -> directory.with("OUTRIDER_STATE_DIR", place.toString()))
+                .orElse(directory);
+    }
+
+    private static Optional<Object> ownUid() {
+        try {
+            return Optional.of(Files.getAttribute(Path.of("/proc/self"), "unix:uid"));
+        } catch (IOException noProc) {
+            return Optional.empty();
+        }
+    }
+
+    /** Another user may have made a directory or a link of that name in /var/tmp. */
+    private static boolean makeOwn(Path place, Object uid) {
+        try {
+            Files.createDirectories(place, DurableDirectory.PRIVATE);
+            return Files.getAttribute(place, "unix:uid", LinkOption.NOFOLLOW_LINKS)
+                            .equals(uid)
+                    && Files.isWritable(place);
+        } catch (IOException refused) {
+            return false;
+        }
+    }
+
+    /**
+     * The log of {@code outrider run} for a person at a terminal.
+     *
+     * @param api the settings of the HTTP interface, whose page the log names at the start
+     */
+    record TerminalEventLogFormatter(Terminal terminal, NodeSettings.Api api) {
+        /**
+         * Returns true if standard output is a terminal, and not the log of a container that was given one ({@code docker
+         * run -t}).
+         */
+        static boolean shouldUse(Terminal terminal) {
+            try {
+                return terminal.interactive() && !Files.isSameFile(Path.of("/proc/self/fd/1"), Path.of("/proc/1/fd/1"));
+            } catch (IOException anotherUsersProcess) {
+                return true;
+            }
+        }
+
+        String line(RecordedEvent recorded) {
+            Event event = recorded.event();
+            String details = Stream.of(
+                            event.service(),
+                            event.backend(),
+                            event.from().flatMap(from -> event.to().map(to -> from + " -> " + to)),
+                            event.reason(),
+                            event.duration().map(took -> "(" + took.toMillis() + " ms)"))
+                    .flatMap(Optional::stream)
+                    .map(detail -> "  " + detail)
+                    .collect(Collectors.joining());
+            String line =
+                    terminal.faint(recorded.at().truncatedTo(ChronoUnit.SECONDS).toString()) + "  " + level(event)
+                            + "  " + terminal.strong(event.name()) + details;
+            return event.name().equals("started")
+                    ? line + "\nThe status page is at " + terminal.strong(page()) + " (Ctrl-C stops Outrider)"
+                    : line;
+        }
+
+        private String level(Event event) {
+            return switch (event.level()) {
+                case INFO -> "info ";
+                case WARN -> terminal.doubtful("warn ");
+                case ERROR -> terminal.bad("error");
+            };
+        }
+
+        private String page() {
+            String host = switch (api.listen().host()) {
+                case "0.0.0.0" -> "127.0.0.1";
+                case "::" -> "::1";
+                default -> api.listen().host();
+            };
+            return (api.tls().isPresent() ? "https://" : "http://")
+                    + new Endpoint(host, api.listen().port()) + "/";
+        }
     }
 }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,10 +30,13 @@ import org.bolabaden.outrider.core.config.values.ServiceName;
 import org.bolabaden.outrider.core.health.drain.DrainTarget;
 import org.bolabaden.outrider.core.health.drain.DrainTargetParser;
 import org.bolabaden.outrider.core.health.drain.Drains;
+import org.bolabaden.outrider.core.health.sentinel.replies.MinReplicas;
 import org.bolabaden.outrider.core.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.core.plan.Plan;
 import org.bolabaden.outrider.core.plan.ServerPlan;
 import org.bolabaden.outrider.core.plan.ServicePlan;
+import org.bolabaden.outrider.core.report.api.json.PrimaryJson;
+import org.bolabaden.outrider.core.report.api.json.ServiceJson;
 import org.bolabaden.outrider.features.fleet.ownership.FleetExposure;
 import org.bolabaden.outrider.features.fleet.peers.RoutingFromSavedState;
 import picocli.CommandLine.Command;
@@ -77,7 +81,7 @@ public final class SimulateOutageCommand extends JsonOutputBaseCommand {
         if (!json() && !snapshot.fromSidecar()) {
             terminal().remark("no sidecar runs here, so all other backends count as healthy");
         }
-        Set<ServiceName> readOnly = RedisMinReplicasCheck.unmet(sidecar, registry, verdicts);
+        Set<ServiceName> readOnly = unmet(sidecar, registry, verdicts);
         FleetExposure exposure = RoutingFromSavedState.exposure(configured.settings(), registry);
         Set<ServiceName> onlyPrivate = then.services().values().stream()
                 .filter(service -> exposure.isLostToPublicNodes(
@@ -189,5 +193,42 @@ public final class SimulateOutageCommand extends JsonOutputBaseCommand {
             drained(planned).forEach(backend -> service.withArray("drained").add(backend));
         });
         return list;
+    }
+
+    /** Asks the running sidecar for each primary's {@code min-replicas-to-write}. */
+    private static Set<ServiceName> unmet(
+            SidecarClient sidecar, Registry registry, Map<BackendId, BackendVerdict> verdicts) throws IOException {
+        Set<ServiceName> unmet = new HashSet<>();
+        for (Service service : registry.services().values()) {
+            long alive = service.backends().stream()
+                    .map(backend -> verdicts.get(backend.id()))
+                    .filter(verdict -> verdict != null && verdict.status() != BackendVerdict.Status.DOWN)
+                    .count();
+            if (service.primary().isPresent()
+                    && alive > 0
+                    && alive < service.backends().size()
+                    && alive - 1 < needed(sidecar, service.name())) {
+                unmet.add(service.name());
+            }
+        }
+        return unmet;
+    }
+
+    private static int needed(SidecarClient sidecar, ServiceName service) throws IOException {
+        try {
+            return sidecar.get("/api/v1/services/" + SidecarClient.encode(service.value()), ServiceJson.Service.class)
+                    .primary()
+                    .flatMap(PrimaryJson.Primary::minReplicas)
+                    .filter(MinReplicas::set)
+                    .map(MinReplicas::toWrite)
+                    .orElse(0);
+        } catch (SidecarClient.NotRunningException notRunning) {
+            return 0;
+        } catch (SidecarClient.RefusedException refused) {
+            if (refused.isUnknown()) {
+                return 0;
+            }
+            throw refused;
+        }
     }
 }

@@ -8,11 +8,14 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
 import org.bolabaden.outrider.core.config.Backend;
 import org.bolabaden.outrider.core.config.OutboundAddressPolicy;
 import org.bolabaden.outrider.core.config.Stage;
+import org.bolabaden.outrider.core.config.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.core.config.running.RegistryReloader;
 import org.bolabaden.outrider.core.config.running.RunningConfiguration;
 import org.bolabaden.outrider.core.config.settings.NodeSettings;
@@ -31,6 +34,7 @@ import org.bolabaden.outrider.core.health.standby.StandbyFailureFilter;
 import org.bolabaden.outrider.core.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.core.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.core.health.verdicts.BackendVerdictChange;
+import org.bolabaden.outrider.core.health.verdicts.BusyBackendProber;
 import org.bolabaden.outrider.core.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.core.health.verdicts.HealthTracker.Settings;
 import org.bolabaden.outrider.core.health.verdicts.JudgedCheck;
@@ -174,5 +178,35 @@ final class HealthCheckStages {
         standbys.reported(reports, Instant.now());
         health.checkedByUsersHaproxy(markDowns.reported(reports));
         followed.reported(reports).forEach(engine::probeSoon);
+    }
+
+    /**
+     * Makes extra checks on the probe engine. A discovered container gets none: its own request is patient already, and has
+     * a rate limit.
+     */
+    record OnDemandCheckRunner(Supplier<ProbeEngine> engine, HealthCheckCounter counts) implements BusyBackendProber {
+        @Override
+        public boolean soon(Backend backend) {
+            boolean written = isWritten(backend);
+            if (written) {
+                engine.get().probeSoon(backend.id());
+            }
+            return written;
+        }
+
+        @Override
+        public CompletionStage<Boolean> passesWithin(Backend backend, Duration timeout) {
+            if (!isWritten(backend) || backend.check() instanceof HealthCheckDefinition.Exec) {
+                return CompletableFuture.completedFuture(false);
+            }
+            return engine.get().probeWithTimeout(backend, timeout).thenApply(result -> {
+                counts.sent(backend, result);
+                return result.passed();
+            });
+        }
+
+        private static boolean isWritten(Backend backend) {
+            return backend.check().schedule().maxWait().isEmpty();
+        }
     }
 }

@@ -135,7 +135,8 @@ public final class ConfigurationDirectory {
      */
     public Registry registryOf(Path source, NodeSettings settings) throws ConfigurationException {
         ErrorCollector errors = new ErrorCollector();
-        Registry registry = loader(Origin.GENERATION, source, settings, errors).load(source, Registry.EMPTY)
+        Registry registry = loader(Origin.GENERATION, source, settings, errors)
+                .load(source, Registry.EMPTY)
                 .registry();
         errors.throwIfAny();
         return registry;
@@ -149,7 +150,8 @@ public final class ConfigurationDirectory {
     public Optional<Registry> wholeCopy(Path source, NodeSettings settings, Set<String> names, String version)
             throws ConfigurationException {
         ErrorCollector errors = new ErrorCollector();
-        LoadedRegistry loaded = loader(Origin.GENERATION, source, settings, errors).load(source, Registry.EMPTY);
+        LoadedRegistry loaded =
+                loader(Origin.GENERATION, source, settings, errors).load(source, Registry.EMPTY);
         errors.throwIfAny();
         return loaded.contents().keySet().equals(names)
                         && loaded.registry().version().equals(version)
@@ -325,9 +327,9 @@ public final class ConfigurationDirectory {
             return new LoadedRegistry(Registry.EMPTY, "", Collections.emptySortedMap());
         }
         ErrorCollector found = new ErrorCollector();
-RegistryLoader loader = loader(Origin.USER, file.get(), settings, found);
-LoadedRegistry loaded = loader.load(file.get(), lastGood);
-if (found.none()) {
+        RegistryLoader loader = loader(Origin.USER, file.get(), settings, found);
+        LoadedRegistry loaded = loader.load(file.get(), lastGood);
+        if (found.none()) {
             lastGood = loaded.registry();
         }
         errors.addAll(found);
@@ -346,14 +348,14 @@ if (found.none()) {
                         : distribution.orElse(DistributionSettings.NONE));
     }
 
-    private RegistryLoader loader(
-            Origin origin, Path source, NodeSettings settings,  ErrorCollector errors) {
+    private RegistryLoader loader(Origin origin, Path source, NodeSettings settings, ErrorCollector errors) {
         return new RegistryLoader(
                 origin,
                 source,
                 new YamlFileDecodeOptions(
                         directory, KnownConfigKeys::has, Optional.of(new RegistryRightsCheck(settings.rights()))),
-                new RegistryAssembler(settings, errors), errors);
+                new RegistryAssembler(settings, errors),
+                errors);
     }
 
     private Optional<DistributionSettings> distribution(ErrorCollector errors) {

@@ -6,11 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -18,10 +15,8 @@ import java.util.TreeSet;
 import org.bolabaden.outrider.core.config.Registry;
 import org.bolabaden.outrider.core.config.load.services.DecodedRegistryFile;
 import org.bolabaden.outrider.core.config.load.services.IncludePattern;
-import org.bolabaden.outrider.core.config.load.services.ParsedServicesCache;
 import org.bolabaden.outrider.core.config.load.services.RegistryAssembler;
 import org.bolabaden.outrider.core.config.load.services.RegistrySchema;
-import org.bolabaden.outrider.core.config.settings.RegistryRightsCheck;
 import org.bolabaden.outrider.core.config.yaml.ErrorCollector;
 import org.bolabaden.outrider.core.config.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.core.config.yaml.NonConfigFileDetector;
@@ -62,7 +57,7 @@ public final class RegistryLoader {
     private final ErrorCollector errors;
     private final RegistryAssembler assembler;
     private final YamlFileDecodeOptions options;
-    
+
     private final IncludedFileFinder finder = new IncludedFileFinder();
     private final Set<Path> begun = new HashSet<>();
     private final Set<Path> watched = new TreeSet<>();
@@ -75,9 +70,8 @@ public final class RegistryLoader {
             Path source,
             YamlFileDecodeOptions options,
             RegistryAssembler assembler,
-            
             ErrorCollector errors) {
-        
+
         this.origin = origin;
         this.base = Optional.ofNullable(source.getParent()).orElse(Path.of(""));
         this.errors = errors;
@@ -85,17 +79,19 @@ public final class RegistryLoader {
         this.options = options;
     }
 
-/**
- * Returns the registry with the bytes that it was read from. The result is valid only if no error was reported.
- *
- * @param earlier an unchanged service keeps its object of that registry, so that later comparisons succeed at once
- */
-LoadedRegistry load(Path source, Registry earlier) {
-read(source, RegistrySchema.ROOT, new ArrayList<>());
-Registry registry = assembler.build(ContentHash.of(contents), service -> earlier.service(service.name()).filter(service::equals).orElse(service));
-return new LoadedRegistry(registry, base.relativize(source).toString(), contents);
-}
-
+    /**
+     * Returns the registry with the bytes that it was read from. The result is valid only if no error was reported.
+     *
+     * @param earlier an unchanged service keeps its object of that registry, so that later comparisons succeed at once
+     */
+    LoadedRegistry load(Path source, Registry earlier) {
+        read(source, RegistrySchema.ROOT, new ArrayList<>());
+        Registry registry = assembler.build(
+                ContentHash.of(contents),
+                service ->
+                        earlier.service(service.name()).filter(service::equals).orElse(service));
+        return new LoadedRegistry(registry, base.relativize(source).toString(), contents);
+    }
 
     /** Every file that was read or looked for, and every directory where a further one could match. */
     Set<Path> watched() {
@@ -145,7 +141,8 @@ return new LoadedRegistry(registry, base.relativize(source).toString(), contents
             SourceFile source, FixedKeyMappingSchema<DecodedRegistryFile> schema, boolean included) {
         ErrorCollector own = new ErrorCollector();
         Optional<YamlNode> tree = new YamlReader(own, options.keys()).read(source);
-Optional<DecodedRegistryFile> written = tree.flatMap(read -> schema.decode(read, new YamlDecodeCursor(own, options)));
+        Optional<DecodedRegistryFile> written =
+                tree.flatMap(read -> schema.decode(read, new YamlDecodeCursor(own, options)));
         values += tree.map(YamlNode::size).orElse(0);
         if (!own.none()
                 && (included

@@ -7,10 +7,11 @@ import java.util.Optional;
 public final class ExecCommandSchema {
     // A word may not contain NUL, which no system call accepts.
     private static final ScalarSchema<String> WORD = ScalarSchema.text(
-            "a program name or argument",
-            "text of 1 to 4096 characters",
-            text -> Optional.of(text).filter(t -> !t.isEmpty() && t.length() <= 4096 && t.indexOf('\0') < 0),
-            schema -> schema.put("minLength", 1).put("maxLength", 4096)).ofLines();
+                    "a program name or argument",
+                    "text of 1 to 4096 characters",
+                    text -> Optional.of(text).filter(t -> !t.isEmpty() && t.length() <= 4096 && t.indexOf('\0') < 0),
+                    schema -> schema.put("minLength", 1).put("maxLength", 4096))
+            .ofLines();
 
     private ExecCommandSchema() {}
 

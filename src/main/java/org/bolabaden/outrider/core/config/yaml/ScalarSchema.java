@@ -81,10 +81,11 @@ public record ScalarSchema<T>(
     }
 
     public ScalarSchema<T> ofLines() {
-return new ScalarSchema<>(noun, expected, Set.of(Scalar.Type.TEXT, Scalar.Type.LINES), parser, schemaWriter, repeated, hint);
-}
+        return new ScalarSchema<>(
+                noun, expected, Set.of(Scalar.Type.TEXT, Scalar.Type.LINES), parser, schemaWriter, repeated, hint);
+    }
 
-/** Returns this schema for credentials, which errors never quote. */
+    /** Returns this schema for credentials, which errors never quote. */
     public ScalarSchema<T> neverShown() {
         return new ScalarSchema<>(noun, expected, types, parser, schemaWriter, Repeated.NONE, hint);
     }
@@ -114,11 +115,13 @@ return new ScalarSchema<>(noun, expected, Set.of(Scalar.Type.TEXT, Scalar.Type.L
             return Optional.empty();
         }
         if (scalar.type() == Scalar.Type.LINES && !types.contains(Scalar.Type.LINES)) {
-cursor.error(scalar.position(), "has several lines, expected " + expected + " on one line; > joins lines, where | keeps them");
-return Optional.empty();
-}
-try {
-Optional<T> decoded = parser.apply(scalar.text());
+            cursor.error(
+                    scalar.position(),
+                    "has several lines, expected " + expected + " on one line; > joins lines, where | keeps them");
+            return Optional.empty();
+        }
+        try {
+            Optional<T> decoded = parser.apply(scalar.text());
             if (decoded.isEmpty()) {
                 refuse(scalar, cursor);
             }

@@ -2,7 +2,6 @@ package org.bolabaden.outrider.core.config.yaml;
 
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.core.config.settings.RegistryRightsCheck;
 

@@ -52,7 +52,7 @@ public sealed interface YamlNode {
          */
         public enum Type {
             TEXT("text"),
-LINES("several lines"),
+            LINES("several lines"),
             WHOLE_NUMBER("a number"),
             NUMBER("a number"),
             TRUTH("a boolean"),

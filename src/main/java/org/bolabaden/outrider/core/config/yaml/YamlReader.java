@@ -42,9 +42,7 @@ public record YamlReader(ErrorCollector errors, Predicate<String> keys) {
     private Optional<YamlNode> parse(SourceFile file, String text) {
         YamlTreeBuilder builder = new YamlTreeBuilder(file.path());
         try {
-            Optional<YamlNode> root = new BoundedYamlParser<>(
-                            text, new JsonSchema(), MAX_VALUES, builder)
-                    .document();
+            Optional<YamlNode> root = new BoundedYamlParser<>(text, new JsonSchema(), MAX_VALUES, builder).document();
             if (root.isEmpty()) {
                 errors.add(SourcePosition.startOf(file.path()), "the file is empty, expected a mapping");
             }

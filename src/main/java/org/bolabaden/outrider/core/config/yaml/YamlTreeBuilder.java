@@ -1,13 +1,13 @@
 package org.bolabaden.outrider.core.config.yaml;
 
-import java.util.OptionalInt;
-
-import java.util.IdentityHashMap;
-
 import java.nio.file.Path;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.core.config.yaml.YamlNode.Scalar;
@@ -27,48 +27,55 @@ final class YamlTreeBuilder implements BoundedYamlParser.Builder<YamlNode> {
             Tag.ENV_TAG, Scalar.Type.VARIABLE);
     private static final Pattern OWN_TAG = Pattern.compile("tag:yaml\\.org,2002:([a-z]{1,9})");
 
-private final Path file;
-private final Map<YamlNode, ErrorCollector> wrong = new IdentityHashMap<>();
+    private final Path file;
+    private final Map<YamlNode, ErrorCollector> wrong = new IdentityHashMap<>();
 
-YamlTreeBuilder(Path file) {
-this.file = file;
-}
+    YamlTreeBuilder(Path file) {
+        this.file = file;
+    }
 
-/** Reports the errors of the document. What stands below a top-level {@code x-} key counts only where an alias uses it. */
-void report(YamlNode root, ErrorCollector errors) {
-report(root, key -> !key.startsWith("x-"), errors);
-}
+    /** Reports the errors of the document. What stands below a top-level {@code x-} key counts only where an alias uses it. */
+    void report(YamlNode root, ErrorCollector errors) {
+        report(root, key -> !key.startsWith("x-"), errors);
+    }
 
-private void report(YamlNode node, Predicate<String> counts, ErrorCollector errors) {
-Optional.ofNullable(wrong.get(node)).ifPresent(errors::addAll);
-if (node instanceof YamlNode.Sequence list) {
-list.items().forEach(item -> report(item, _ -> true, errors));
-} else if (node instanceof YamlNode.Mapping mapping) {
-mapping.entries().stream().filter(entry -> counts.test(entry.key().text())).forEach(entry -> report(entry.value(), _ -> true, errors));
-}
-}
+    private void report(YamlNode node, Predicate<String> counts, ErrorCollector errors) {
+        Optional.ofNullable(wrong.get(node)).ifPresent(errors::addAll);
+        if (node instanceof YamlNode.Sequence list) {
+            list.items().forEach(item -> report(item, _ -> true, errors));
+        } else if (node instanceof YamlNode.Mapping mapping) {
+            mapping.entries().stream()
+                    .filter(entry -> counts.test(entry.key().text()))
+                    .forEach(entry -> report(entry.value(), _ -> true, errors));
+        }
+    }
 
-private YamlNode refused(SourcePosition position, String why) {
-YamlNode refused = new YamlNode.Refused(position);
-wrong.computeIfAbsent(refused, _ -> new ErrorCollector()).add(position, why);
-return refused;
-}
+    private YamlNode refused(SourcePosition position, String why) {
+        YamlNode refused = new YamlNode.Refused(position);
+        wrong.computeIfAbsent(refused, _ -> new ErrorCollector()).add(position, why);
+        return refused;
+    }
 
-/** The line break with which {@code >} and {@code |} end a text is no part of it. */
-@Override
-public YamlNode scalar(Mark at, String written, Tag tag) {
-SourcePosition position = place(at);
-Scalar.Type type = TYPES.get(tag);
-if (type == null) {
-return refused(tag, position);
-}
-String text = written.endsWith("\n") ? written.stripTrailing() : written;
-boolean lines = text.indexOf('\n') >= 0;
-OptionalInt hidden = text.codePoints().filter(c -> PrintableText.isHidden(c) && !(lines && (c == '\n' || c == '\t'))).findFirst();
-return hidden.isPresent()
-? refused(position, "the value has the invisible character U+%04X, expected visible text on one line".formatted(hidden.getAsInt()))
-: new Scalar(position, text, lines ? Scalar.Type.LINES : type);
-}
+    /** The line break with which {@code >} and {@code |} end a text is no part of it. */
+    @Override
+    public YamlNode scalar(Mark at, String written, Tag tag) {
+        SourcePosition position = place(at);
+        Scalar.Type type = TYPES.get(tag);
+        if (type == null) {
+            return refused(tag, position);
+        }
+        String text = written.endsWith("\n") ? written.stripTrailing() : written;
+        boolean lines = text.indexOf('\n') >= 0;
+        OptionalInt hidden = text.codePoints()
+                .filter(c -> PrintableText.isHidden(c) && !(lines && (c == '\n' || c == '\t')))
+                .findFirst();
+        return hidden.isPresent()
+                ? refused(
+                        position,
+                        "the value has the invisible character U+%04X, expected visible text on one line"
+                                .formatted(hidden.getAsInt()))
+                : new Scalar(position, text, lines ? Scalar.Type.LINES : type);
+    }
 
     @Override
     public YamlNode sequence(Mark at, List<YamlNode> items, Tag tag) {
@@ -81,7 +88,7 @@ return hidden.isPresent()
             return refused(tag, place(at));
         }
         Map<String, YamlNode.Entry> entries = new LinkedHashMap<>();
-ErrorCollector errors = new ErrorCollector();
+        ErrorCollector errors = new ErrorCollector();
         for (BoundedYamlParser.Pair<YamlNode> pair : pairs) {
             switch (pair.key()) {
                 case Scalar key
@@ -100,10 +107,10 @@ ErrorCollector errors = new ErrorCollector();
         }
         merged.forEach(value -> merge(value, entries, errors));
         YamlNode mapping = new YamlNode.Mapping(place(at), List.copyOf(entries.values()));
-if (!errors.none()) {
-wrong.put(mapping, errors);
-}
-return mapping;
+        if (!errors.none()) {
+            wrong.put(mapping, errors);
+        }
+        return mapping;
     }
 
     private void add(YamlNode.Entry entry, Map<String, YamlNode.Entry> entries, ErrorCollector errors) {
@@ -120,7 +127,10 @@ return mapping;
     private YamlNode refused(Tag tag, SourcePosition position) {
         // Only YAML's own tags are quoted. Any other word that begins with an exclamation mark might be a secret.
         Matcher own = OWN_TAG.matcher(tag.getValue());
-        return refused(position, (own.matches() ? "the tag !!" + own.group(1) : YamlReader.FOREIGN_TAG) + " is not supported, expected a plain value");
+        return refused(
+                position,
+                (own.matches() ? "the tag !!" + own.group(1) : YamlReader.FOREIGN_TAG)
+                        + " is not supported, expected a plain value");
     }
 
     /**
@@ -128,8 +138,8 @@ return mapping;
      * in their order.
      */
     private void merge(YamlNode value, Map<String, YamlNode.Entry> entries, ErrorCollector errors) {
-Optional.ofNullable(wrong.get(value)).ifPresent(errors::addAll);
-switch (value) {
+        Optional.ofNullable(wrong.get(value)).ifPresent(errors::addAll);
+        switch (value) {
             case YamlNode.Mapping mapping ->
                 mapping.entries()
                         .forEach(entry -> entries.putIfAbsent(entry.key().text(), entry));

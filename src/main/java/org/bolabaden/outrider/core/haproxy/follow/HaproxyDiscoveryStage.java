@@ -6,11 +6,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.bolabaden.outrider.core.config.Configuration;
 import org.bolabaden.outrider.core.config.Stage;
 import org.bolabaden.outrider.core.config.values.BackendId;
+import org.bolabaden.outrider.core.config.values.ServiceName;
 import org.bolabaden.outrider.core.haproxy.HaproxySyncStage;
+import org.bolabaden.outrider.core.haproxy.desired.AllowedActions;
 import org.bolabaden.outrider.core.haproxy.socket.ActualState;
 import org.bolabaden.outrider.core.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.core.health.followed.HaproxyServerReport;
@@ -120,5 +123,35 @@ public final class HaproxyDiscoveryStage implements Stage, DiagnosticsProvider {
     @Override
     public List<PeriodicWorker> workers() {
         return List.of(worker);
+    }
+
+    /**
+     * Logs one line for each hand-written backend at the start, and again when its allowed actions change. Not thread-safe.
+     */
+    static final class AllowedActionsReporter {
+        private final EventSink events;
+        private Map<ServiceName, AllowedActions> reported = Map.of();
+
+        AllowedActionsReporter(EventSink events) {
+            this.events = events;
+        }
+
+        /** Returns true if any backend's actions have changed. */
+        boolean report(Map<ServiceName, AllowedActions> now) {
+            Map<ServiceName, AllowedActions> before = reported;
+            reported = now;
+            if (now.equals(before)) {
+                return false;
+            }
+            new TreeMap<>(now).forEach((service, actions) -> {
+                AllowedActions last = before.get(service);
+                if (last == null || !last.summary().equals(actions.summary())) {
+                    events.emit(Event.info("haproxy_backend_actions")
+                            .service(service)
+                            .reason(actions.summary()));
+                }
+            });
+            return true;
+        }
     }
 }

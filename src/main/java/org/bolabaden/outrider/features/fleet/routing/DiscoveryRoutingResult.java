@@ -2,13 +2,18 @@ package org.bolabaden.outrider.features.fleet.routing;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.core.config.Configuration;
 import org.bolabaden.outrider.core.config.Node;
 import org.bolabaden.outrider.core.config.Registry;
+import org.bolabaden.outrider.core.config.Service;
+import org.bolabaden.outrider.core.config.routes.HopRouterSettings;
 import org.bolabaden.outrider.core.config.values.NodeName;
 import org.bolabaden.outrider.core.config.values.ServiceName;
 import org.bolabaden.outrider.features.fleet.discovery.ConfigWithDiscoveredServices;
@@ -19,6 +24,7 @@ import org.bolabaden.outrider.features.fleet.discovery.TraefikPollResult;
 import org.bolabaden.outrider.features.fleet.discovery.hops.AcmeChallengeRelayStatus;
 import org.bolabaden.outrider.features.fleet.discovery.hops.NodeMoveDiagnostics;
 import org.bolabaden.outrider.features.fleet.discovery.hops.TraefikHopRemedies;
+import org.bolabaden.outrider.features.fleet.discovery.passthrough.PassthroughName;
 import org.bolabaden.outrider.features.fleet.discovery.passthrough.PassthroughRouting;
 import org.bolabaden.outrider.features.fleet.discovery.routes.LocalOnlyRouter;
 import org.bolabaden.outrider.features.fleet.discovery.services.AccessControlMismatch;
@@ -29,9 +35,13 @@ import org.bolabaden.outrider.features.fleet.docker.LocalPublishedServices.NotRe
 import org.bolabaden.outrider.features.fleet.docker.faults.AuthServerRemedy;
 import org.bolabaden.outrider.features.fleet.docker.services.PeerContainers;
 import org.bolabaden.outrider.features.fleet.gone.RouteClaimOutcome;
+import org.bolabaden.outrider.features.fleet.holders.HolderOutcome;
+import org.bolabaden.outrider.features.fleet.ownership.ClaimedPlace;
 import org.bolabaden.outrider.features.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.features.fleet.routing.services.ServicesFromOutriderLabels;
 import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.CauseKind;
+import org.bolabaden.outrider.support.events.Condition;
 import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.events.Fault;
 import org.bolabaden.outrider.support.events.SiteRequestPathFault;
@@ -211,5 +221,70 @@ public final class DiscoveryRoutingResult {
     /** Returns what gets a request such as {@code example.org/api} at this node, or empty if no router takes it. */
     Optional<RequestDestination> destination(String request) {
         return discovered.destination(previous.own.traefik().localOnly(), request);
+    }
+
+    /**
+     * Tells of the {@code one-at-a-time} names with several copies whose connections this node cannot end when the turn
+     * passes. Pure.
+     */
+    record UnclosedFailoverConnectionWarnings(
+            Configuration running, PassthroughRouting passthrough, HolderOutcome holders) {
+        Stream<Cause> causes() {
+            return holders.byPlace().entrySet().stream()
+                    .filter(held -> held.getValue().copyPolicy().standsIn()
+                            && held.getValue().order().size() > 1)
+                    .map(Map.Entry::getKey)
+                    .sorted()
+                    .flatMap(place -> why(place).map(why -> cause(place, why)).stream())
+                    .collect(Collectors.toMap(Cause::key, cause -> cause, (first, _) -> first, TreeMap::new))
+                    .values()
+                    .stream();
+        }
+
+        private Optional<String> why(ClaimedPlace place) {
+            return switch (place.kind()) {
+                case PORT -> Optional.empty();
+                case PASSED -> PassthroughName.of(place).flatMap(passthrough::whyLasting);
+                case SITE -> Optional.of("with outrider.http, the proxy connects straight to the copy's port");
+                case ROUTE ->
+                    running.registry().services().values().stream()
+                            .filter(service -> service.copyPolicy().standsIn()
+                                    && ClaimedPlace.of(service).equals(place))
+                            .filter(service -> !service.route().orElseThrow().routers().stream()
+                                    .allMatch(router -> canEnd(service, router)))
+                            .findFirst()
+                            .map(_ -> "Outrider can close them only if HAProxy forwards them with the"
+                                    + " PROXY protocol, which needs the template builtin:haproxy-tcp and"
+                                    + " haproxy.socket in watcher.yaml,"
+                                    + " and all nodes in Traefik's proxyProtocol.trustedIPs");
+            };
+        }
+
+        private boolean canEnd(Service service, HopRouterSettings router) {
+            return running.settings().haproxy().socket().isPresent()
+                    && router.hopKind() != HopRouterSettings.HopKind.HEADERS
+                    && running.registry()
+                            .hopConfig()
+                            .listener()
+                            .filter(listener -> !service.hasLocal() || listener.leadsBack(router))
+                            .isPresent();
+        }
+
+        private static Cause cause(ClaimedPlace place, String why) {
+            boolean tcp = place.kind() == ClaimedPlace.Kind.PASSED;
+            return Cause.of(
+                            CauseKind.LASTING_SESSIONS,
+                            place.host(),
+                            (tcp ? "connections to " : "WebSockets of ") + place.host()
+                                    + " at this node can outlast a failover",
+                            why,
+                            "Restart the previously active copy after a failover"
+                                    + (tcp
+                                            ? ", or give it a port with the label outrider.tcp."
+                                            : place.isByOwnLabel()
+                                                    ? ", or give it a router with Traefik's labels."
+                                                    : "."))
+                    .as(Condition.WELL);
+        }
     }
 }

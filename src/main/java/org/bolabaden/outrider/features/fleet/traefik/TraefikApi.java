@@ -2,6 +2,8 @@ package org.bolabaden.outrider.features.fleet.traefik;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,6 +24,7 @@ import org.bolabaden.outrider.core.config.settings.TraefikVersion;
 import org.bolabaden.outrider.features.fleet.traefik.model.Router;
 import org.bolabaden.outrider.features.fleet.traefik.model.TraefikConfigTree;
 import org.bolabaden.outrider.support.json.JsonTrees;
+import org.bolabaden.outrider.support.observe.ValueDeduplicator;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a running Traefik's configuration, at an address of its API or through Outrider's own router. */
@@ -252,5 +255,16 @@ public final class TraefikApi {
         return failure instanceof SocketException
                 || failure instanceof SocketTimeoutException
                 || failure instanceof UnknownHostException;
+    }
+
+    /** Makes the JSON trees of Traefik's API, whose thousands of entries repeat the same few texts. Thread-safe. */
+    static final class DeduplicatingNodeFactory extends JsonNodeFactory {
+        private static final long serialVersionUID = 1;
+        private static final ValueDeduplicator<TextNode> TEXTS = new ValueDeduplicator<>();
+
+        @Override
+        public TextNode textNode(String text) {
+            return TEXTS.of(super.textNode(text));
+        }
     }
 }

@@ -2,8 +2,10 @@ package org.bolabaden.outrider.features.frontdoor.checks;
 
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -16,7 +18,9 @@ import org.bolabaden.outrider.features.certificates.served.ProxyCertificateInven
 import org.bolabaden.outrider.features.certificates.served.TlsHandshakeProber;
 import org.bolabaden.outrider.features.certificates.served.TlsHandshakeProber.Target;
 import org.bolabaden.outrider.support.events.RequestPathStepFault;
+import org.bolabaden.outrider.support.files.FileAttributesFingerprint;
 import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.time.Deadline;
 
 /**
  * The one monitor of the certificates that proxies show. A handshake with this node's proxy is made once, and its
@@ -145,5 +149,39 @@ public final class ProxyCertificateMonitor {
         return faultless.contains(target)
                 ? handshakes.of(target).flatMap(TlsHandshakeProber.Result::shown)
                 : Optional.empty();
+    }
+
+    /**
+     * Remembers which certificate chains a known CA has signed, since finding that out reads files. Not thread-safe.
+     */
+    static final class CertificateTrustCache {
+        private static final Duration KEPT = Duration.ofMinutes(10);
+
+        private final Map<PresentedCertificateChain, Boolean> trusted = new HashMap<>();
+        private List<Path> files = List.of();
+        private List<FileAttributesFingerprint> versions = List.of();
+        private Deadline outdated = Deadline.after(KEPT);
+
+        /**
+         * Sets the files with the user's CAs. All results are forgotten if a file has changed, or they are old.
+         *
+         * @return true if the results were forgotten
+         */
+        boolean follow(List<Path> caFiles) {
+            List<FileAttributesFingerprint> now =
+                    caFiles.stream().map(FileAttributesFingerprint::of).toList();
+            if (!caFiles.equals(files) || !now.equals(versions) || outdated.hasPassed()) {
+                files = caFiles;
+                versions = now;
+                outdated = Deadline.after(KEPT);
+                trusted.clear();
+                return true;
+            }
+            return false;
+        }
+
+        boolean isTrusted(PresentedCertificateChain chain) {
+            return trusted.computeIfAbsent(chain, _ -> PresentedCertificateValidator.isTrusted(chain, files));
+        }
     }
 }

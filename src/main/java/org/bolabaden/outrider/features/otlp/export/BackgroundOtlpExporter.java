@@ -5,21 +5,30 @@ import io.opentelemetry.exporter.otlp.http.metrics.OtlpHttpMetricExporter;
 import io.opentelemetry.exporter.otlp.http.trace.OtlpHttpSpanExporter;
 import io.opentelemetry.sdk.OpenTelemetrySdk;
 import io.opentelemetry.sdk.OpenTelemetrySdkBuilder;
+import io.opentelemetry.sdk.common.CompletableResultCode;
 import io.opentelemetry.sdk.common.InstrumentationScopeInfo;
 import io.opentelemetry.sdk.logs.SdkLoggerProvider;
+import io.opentelemetry.sdk.logs.data.LogRecordData;
 import io.opentelemetry.sdk.logs.export.BatchLogRecordProcessor;
+import io.opentelemetry.sdk.logs.export.LogRecordExporter;
+import io.opentelemetry.sdk.metrics.InstrumentType;
 import io.opentelemetry.sdk.metrics.SdkMeterProvider;
+import io.opentelemetry.sdk.metrics.data.AggregationTemporality;
 import io.opentelemetry.sdk.metrics.data.MetricData;
+import io.opentelemetry.sdk.metrics.export.MetricExporter;
 import io.opentelemetry.sdk.metrics.export.PeriodicMetricReader;
 import io.opentelemetry.sdk.resources.Resource;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;
+import io.opentelemetry.sdk.trace.data.SpanData;
 import io.opentelemetry.sdk.trace.export.BatchSpanProcessor;
+import io.opentelemetry.sdk.trace.export.SpanExporter;
 import io.prometheus.client.CollectorRegistry;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -232,5 +241,65 @@ public final class BackgroundOtlpExporter implements AutoCloseable {
     public void close() {
         unfollow.run();
         sdk.shutdown().join(PARTING_MS, TimeUnit.MILLISECONDS);
+    }
+
+    /** Exports spans over OTLP, and reports when that fails. */
+    record MonitoredSpanExporter(SpanExporter delegate, ExportFailureReporter reporter) implements SpanExporter {
+        @Override
+        public CompletableResultCode export(Collection<SpanData> spans) {
+            return reporter.watch(delegate.export(spans));
+        }
+
+        @Override
+        public CompletableResultCode flush() {
+            return delegate.flush();
+        }
+
+        @Override
+        public CompletableResultCode shutdown() {
+            return delegate.shutdown();
+        }
+    }
+
+    /** Exports log records over OTLP, and reports when that fails. */
+    record MonitoredLogExporter(LogRecordExporter delegate, ExportFailureReporter reporter)
+            implements LogRecordExporter {
+        @Override
+        public CompletableResultCode export(Collection<LogRecordData> records) {
+            return reporter.watch(delegate.export(records));
+        }
+
+        @Override
+        public CompletableResultCode flush() {
+            return delegate.flush();
+        }
+
+        @Override
+        public CompletableResultCode shutdown() {
+            return delegate.shutdown();
+        }
+    }
+
+    /** Exports metrics over OTLP, and reports when that fails. */
+    record MonitoredMetricExporter(MetricExporter delegate, ExportFailureReporter reporter) implements MetricExporter {
+        @Override
+        public AggregationTemporality getAggregationTemporality(InstrumentType type) {
+            return delegate.getAggregationTemporality(type);
+        }
+
+        @Override
+        public CompletableResultCode export(Collection<MetricData> metrics) {
+            return reporter.watch(delegate.export(metrics));
+        }
+
+        @Override
+        public CompletableResultCode flush() {
+            return delegate.flush();
+        }
+
+        @Override
+        public CompletableResultCode shutdown() {
+            return delegate.shutdown();
+        }
     }
 }

@@ -2,15 +2,15 @@ package org.bolabaden.outrider.core.config.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.params.provider.ValueSource;
-
-import org.junit.jupiter.params.ParameterizedTest;
-
-import org.junit.jupiter.api.io.TempDir;
-
-import org.junit.jupiter.api.Test;
-
 import java.nio.file.Path;
+import org.bolabaden.outrider.core.config.Service;
+import org.bolabaden.outrider.core.config.checks.HealthCheckDefinition;
+import org.bolabaden.outrider.core.config.values.ServiceName;
+import org.bolabaden.outrider.core.config.yaml.ConfigurationException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BlockScalarsTest {
     private static final String SITE = "http:\n  shop.test:\n    backends: [node2:8080]";
@@ -37,14 +37,25 @@ class BlockScalarsTest {
 
     @Test
     void aScriptKeepsItsLines() throws ConfigurationException {
-        Service shop = shop(SITE, "    check:", "      type: exec", "      command:", "      - sh", "      - -c", "      - |", "        cd /", "        test -e tmp");
+        Service shop = shop(
+                SITE,
+                "    check:",
+                "      type: exec",
+                "      command:",
+                "      - sh",
+                "      - -c",
+                "      - |",
+                "        cd /",
+                "        test -e tmp");
 
-        assertThat(((HealthCheckDefinition.Exec) shop.backends().getFirst().check()).command()).endsWith("cd /\ntest -e tmp");
+        assertThat(((HealthCheckDefinition.Exec) shop.backends().getFirst().check()).command())
+                .endsWith("cd /\ntest -e tmp");
     }
 
     @Test
     void aSecondLineNeverReachesAProxysFile() {
-        assertThat(files(SITE, "    response_headers:", "      X-Note: |", "        one", "        two").lint())
+        assertThat(files(SITE, "    response_headers:", "      X-Note: |", "        one", "        two")
+                        .lint())
                 .singleElement()
                 .asString()
                 .contains(":5:", "has several lines", "> joins lines");
@@ -55,6 +66,7 @@ class BlockScalarsTest {
         String extension = "x-mine: &mine {1: !secret a, twice: 1, twice: \"\\a\"}";
 
         assertThat(files(extension, SITE).lint()).isEmpty();
-        assertThat(files(extension, SITE, "    response_headers: *mine").lint()).anyMatch(error -> error.message().contains("duplicate key"));
+        assertThat(files(extension, SITE, "    response_headers: *mine").lint())
+                .anyMatch(error -> error.message().contains("duplicate key"));
     }
 }

@@ -2,21 +2,9 @@ package org.bolabaden.outrider.core.config.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.management.ThreadMXBean;
-import java.io.IOException;
-import java.lang.management.ManagementFactory;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Random;
-import java.util.stream.IntStream;
 import org.bolabaden.outrider.core.config.Registry;
-import org.bolabaden.outrider.core.config.Service;
 import org.bolabaden.outrider.core.config.values.ServiceName;
-import org.bolabaden.outrider.core.config.yaml.ConfigurationError;
-import org.bolabaden.outrider.core.config.yaml.ConfigurationException;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

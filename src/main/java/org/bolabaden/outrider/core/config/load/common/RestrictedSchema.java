@@ -39,7 +39,7 @@ public record RestrictedSchema<T>(Schema<T> inner, BiFunction<RegistryRightsChec
         Optional<T> decoded = inner.decode(value, cursor);
         decoded.flatMap(read -> cursor.file().rightsCheck().flatMap(rightsCheck -> refusal.apply(rightsCheck, read)))
                 .ifPresent(refused -> cursor.error(value.position(), refused));
-        
+
         return decoded;
     }
 

@@ -12,6 +12,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.core.config.LocalInterfaceAddresses;
@@ -27,6 +29,7 @@ import org.bolabaden.outrider.core.config.values.ServiceName;
 import org.bolabaden.outrider.core.health.sentinel.decision.SentinelObservationMessage;
 import org.bolabaden.outrider.core.health.sentinel.decision.SinglePrimaryService;
 import org.bolabaden.outrider.core.health.sentinel.replies.PrimaryInfo;
+import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.events.EventSink;
 import org.bolabaden.outrider.support.internals.VertxLoops;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -235,5 +238,28 @@ public class SentinelConnector implements InboundConnector {
         Sessions all = Objects.requireNonNull(sessions);
         all.sentinels().onChange(listener);
         all.roles().onChange(listener);
+    }
+
+    /** Logs once for each server that needs no login although one is configured. Confined to one event loop. */
+    static final class PasswordlessServerReporter implements Consumer<ConnectionTarget> {
+        // Bounds the servers that are remembered; no fleet has this many.
+        private static final int MAX_SERVERS = 1_024;
+
+        private final EventSink events;
+        private final Set<Endpoint> reported = new HashSet<>();
+
+        PasswordlessServerReporter(EventSink events) {
+            this.events = events;
+        }
+
+        @Override
+        public void accept(ConnectionTarget target) {
+            if (reported.size() < MAX_SERVERS && reported.add(target.address())) {
+                events.emit(Event.info("login_not_needed")
+                        .backend(target.address())
+                        .reason("the server has no password or no such user, so Outrider"
+                                + " connects without the configured credentials"));
+            }
+        }
     }
 }

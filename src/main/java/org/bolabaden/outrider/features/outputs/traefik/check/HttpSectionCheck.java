@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import org.bolabaden.outrider.core.config.settings.TraefikVersion;
 import org.bolabaden.outrider.features.fleet.traefik.model.ConfigElementKind;
+import org.bolabaden.outrider.features.fleet.traefik.model.GoRegexValidator;
 import org.bolabaden.outrider.features.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.features.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.features.outputs.traefik.check.YamlValue.Entry;
@@ -165,5 +166,55 @@ final class HttpSectionCheck {
             // A URL that cannot be parsed is reported below, like any other wrong URL.
         }
         errors.add(url.line(), what + ": url is " + url.shown() + ", expected a URL such as http://10.8.0.1:8080");
+    }
+
+    /** Checks the references and values of an HTTP middleware. */
+    record MiddlewareCheck(UndefinedReferenceCheck references, ConfigFileErrors errors) {
+        private static final Map<String, List<String>> REGEXES = Map.of(
+                "redirectRegex", List.of("regex"),
+                "replacePathRegex", List.of("regex"),
+                "stripPrefixRegex", List.of("regex"),
+                "headers", List.of("accessControlAllowOriginListRegex"),
+                "forwardAuth", List.of("authResponseHeadersRegex"));
+
+        void check(String name, int line, Table middleware) {
+            String what = "middleware '" + name + "'";
+            if (middleware.entries().size() != 1) {
+                errors.add(line, what + " has " + middleware.entries().size() + " middleware types, expected one");
+                return;
+            }
+            middleware
+                    .table("chain")
+                    .ifPresent(chain -> references.all(what, chain, "middlewares", ConfigElementKind.HTTP_MIDDLEWARE));
+            middleware
+                    .table("errors")
+                    .ifPresent(errors -> references.one(what, errors, "service", ConfigElementKind.HTTP_SERVICE));
+            REGEXES.forEach((kind, keys) -> middleware
+                    .table(kind)
+                    .ifPresent(table -> keys.forEach(key -> {
+                        // A single value is one regular expression: it is not split at commas.
+                        table.scalar(key)
+                                .ifPresentOrElse(
+                                        regex -> regex(what, regex),
+                                        () -> table.scalars(key).forEach(regex -> regex(what, regex)));
+                    })));
+            middleware.table("retry").ifPresent(retry -> attempts(what, line, retry));
+        }
+
+        private void regex(String what, Scalar regex) {
+            GoRegexValidator.fault(regex.text())
+                    .ifPresent(error -> errors.add(
+                            regex.line(),
+                            what + ": the regular expression " + regex.expression() + " is wrong: " + error));
+        }
+
+        private void attempts(String what, int line, Table retry) {
+            if (retry.scalar("attempts")
+                    .map(Scalar::text)
+                    .filter(text -> text.matches("\\+?0*[1-9][0-9]*"))
+                    .isEmpty()) {
+                errors.add(line, what + ": retry needs attempts, one or more");
+            }
+        }
     }
 }
