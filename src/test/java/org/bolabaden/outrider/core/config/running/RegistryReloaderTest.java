@@ -68,7 +68,7 @@ class RegistryReloaderTest {
         assertThat(fixture.count("registry_rejected")).isEqualTo(1);
         assertThat(stage.error()).hasValueSatisfying(text -> assertThat(text).contains("services.yaml:2:6: tcp: "));
         assertThat(metric(stage, "outrider.registry.serving.last.good")).isOne();
-        assertThat(stage.rejections()).isEqualTo(2);
+        assertThat(stage.rejections()).isOne();
     }
 
     @Test
