@@ -283,7 +283,7 @@
       <scope>provided</scope>
     </dependency>
     <dependency>
-      <!-- For what the native executable alone does: NativeSystemCalls, ResidentMemoryTrimmer, YoungGenerationSizer. -->
+      <!-- For what the native executable alone does: NativeSystemCalls, YoungGenerationSizer. -->
       <groupId>org.graalvm.sdk</groupId>
       <artifactId>nativeimage</artifactId>
       <scope>provided</scope>

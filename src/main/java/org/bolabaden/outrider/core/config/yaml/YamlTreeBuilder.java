@@ -28,7 +28,7 @@ final class YamlTreeBuilder implements BoundedYamlParser.Builder<YamlNode> {
     private static final Pattern OWN_TAG = Pattern.compile("tag:yaml\\.org,2002:([a-z]{1,9})");
 
     private final Path file;
-    private final Map<YamlNode, ErrorCollector> wrong = new IdentityHashMap<>();
+    private final IdentityHashMap<YamlNode, ErrorCollector> wrong = new IdentityHashMap<>();
 
     YamlTreeBuilder(Path file) {
         this.file = file;

@@ -40,7 +40,11 @@ public final class OwnReportExchange implements Stage {
     private final InstantSource clock;
     private final Map<NodeName, Faults> disagreements = new ConcurrentHashMap<>();
 
-    /** @param primaries gives the address of a service's offered primary; for an empty name, that of the only service with one */
+    /**
+     * What the exchange reads of this node.
+     *
+     * @param primaries gives the address of a service's offered primary; for an empty name, that of the only service with one
+     */
     public record Inputs(
             Supplier<NodeReport> own,
             RunningConfiguration running,
