@@ -37,7 +37,6 @@ public final class ContainerChecksFeature implements Feature, CheckFilter {
     private final TraefikReachabilityMonitor reachability;
     private final RedundantCheckFilter checkFilter;
     private final RunningConfiguration configuration;
-    private final CurrentRouting currentRouting;
     private final ReducedCheckFrequencyPolicy pacing;
     private boolean inUse;
 
@@ -51,7 +50,6 @@ public final class ContainerChecksFeature implements Feature, CheckFilter {
         this.reachability = reachability;
         this.checkFilter = checkFilter;
         this.configuration = configuration;
-        this.currentRouting = currentRouting;
         this.pacing = sharing.orWhileUp(currentRouting::minInterval);
         checks.add(this);
     }

@@ -33,7 +33,6 @@ class PeerRouteLongPollHandler implements RequestHold {
 
     private static final Pattern MILLIS = Pattern.compile("[0-9]{1,9}");
 
-    private final PendingLongPolls waiters;
     private final RoutesReportedHealthyToPeers healthyRoutes;
     private final Vertx vertx;
     private final CurrentRouting currentRouting;
@@ -43,15 +42,14 @@ class PeerRouteLongPollHandler implements RequestHold {
     private final MemoizedResult<String> ownEnd = new MemoizedResult<>();
 
     PeerRouteLongPollHandler(
-            PendingLongPolls waiters,
+            PendingLongPolls waiting,
             RoutesReportedHealthyToPeers healthyRoutes,
             Vertx vertx,
             CurrentRouting currentRouting) {
-        this.waiters = waiters;
         this.healthyRoutes = healthyRoutes;
         this.vertx = vertx;
         this.currentRouting = currentRouting;
-        this.waiting = waiters;
+        this.waiting = waiting;
     }
 
     /**

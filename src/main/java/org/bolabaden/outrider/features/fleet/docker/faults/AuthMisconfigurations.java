@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.features.fleet.docker.faults;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +41,6 @@ final class AuthMisconfigurations {
 
     private final TraefikConfig traefik;
     private final List<Labelled> containers;
-    private final Instant now;
 
     /** A container, and what its labels define. */
     private record Labelled(Container container, TraefikConfig.Routing http) {
@@ -62,9 +60,8 @@ final class AuthMisconfigurations {
         }
     }
 
-    AuthMisconfigurations(List<Container> running, TraefikConfig traefik, Instant now) {
+    AuthMisconfigurations(List<Container> running, TraefikConfig traefik) {
         this.traefik = traefik;
-        this.now = now;
         this.containers = running.stream()
                 .filter(container -> LabelDeclaredRouter.of(container).findAny().isPresent()
                         || container.hasLabelBelow("traefik.http.middlewares."))

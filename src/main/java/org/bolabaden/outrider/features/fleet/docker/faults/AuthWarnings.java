@@ -30,7 +30,7 @@ public final class AuthWarnings implements Stage, DiagnosticsProvider {
         List<Container> running = containers.get();
         return traefik.get()
                 .map(config ->
-                        notes.of(List.of(running, config), () -> new AuthMisconfigurations(running, config, now).all()))
+                        notes.of(List.of(running, config), () -> new AuthMisconfigurations(running, config).all()))
                 .orElse(List.of());
     }
 }

@@ -2,7 +2,6 @@ package org.bolabaden.outrider.features.fleet.docker.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +34,7 @@ class AuthMisconfigurationsTest {
         TraefikConfig traefik = Stream.of(running)
                 .map(one -> LabelConfigParser.read(one.labels()))
                 .reduce(TraefikConfig.EMPTY, TraefikConfig::with);
-        return new AuthMisconfigurations(List.of(running), traefik, Instant.EPOCH).all();
+        return new AuthMisconfigurations(List.of(running), traefik).all();
     }
 
     private static String remedy(String address, Container... running) {
