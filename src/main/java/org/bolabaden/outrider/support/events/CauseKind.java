@@ -228,4 +228,9 @@ public enum CauseKind implements LowerCaseEnum {
     public boolean failsClients() {
         return traits.contains(Trait.FAILS_CLIENTS);
     }
+
+    /** Returns true if the title of such a cause only says that its site is down, and leaves the reason to the rest. */
+    public boolean isOutageOfOneSite() {
+        return this == SERVICE || this == GONE || this == VISIT;
+    }
 }

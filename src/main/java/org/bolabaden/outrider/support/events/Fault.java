@@ -18,6 +18,11 @@ public record Fault(Event event, Optional<Cause> cause, Duration grace, int time
         return new Fault(event, Optional.empty(), Duration.ZERO, 1, Optional.empty());
     }
 
+    /** Returns a fault that has no event of its own. Hand it to {@link Faults#unlogged}. */
+    public static Fault of(Cause cause) {
+        return of(Event.warn(cause.kind().word()).about(cause.subject())).shownAs(cause);
+    }
+
     /** Returns the fault of a part of Outrider. The event's reason is the evidence. */
     public static Fault ofPart(Event event, String title, String remedy) {
         String part = FaultKind.of(event).map(FaultKind::word).orElse(event.name());

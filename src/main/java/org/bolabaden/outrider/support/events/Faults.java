@@ -23,6 +23,10 @@ public final class Faults {
     /** @param logged the last event of its beginning; empty while it does not count yet */
     private record Found(Fault fault, Instant since, int times, Optional<Event> logged) {
 
+        Fault dated() {
+            return fault.cause().map(cause -> fault.shownAs(cause.began(since))).orElse(fault);
+        }
+
         Found again(Fault latest, Instant now) {
             boolean counts = logged.isPresent()
                     || (times + 1 >= latest.times()
@@ -43,6 +47,11 @@ public final class Faults {
     public Faults(EventSink events, InstantSource clock) {
         this.events = events;
         this.clock = clock;
+    }
+
+    /** Returns faults that the log does not get, and whose source gives their {@link #causes} to the overview. */
+    public static Faults unlogged() {
+        return new Faults(_ -> {});
     }
 
     public void set(Fault fault) {
@@ -123,7 +132,7 @@ public final class Faults {
     private void publish() {
         present = found.values().stream()
                 .filter(one -> one.logged.isPresent())
-                .map(Found::fault)
+                .map(Found::dated)
                 .toList();
         events.hold(this, present);
     }

@@ -329,7 +329,7 @@ class ADatabaseOnAnotherNode {
         holder.sh(onOwnDisk("docker compose -f /srv/db/compose.yaml down --timeout 120"));
         strays.sh(
                 onOwnDisk("docker compose -f /srv/db/compose.yaml down; docker compose -f /srv/db/compose.yaml up -d"));
-        awaitCause(client, "db is down: the copy on node1.example.org is denied traffic");
+        awaitCause(client, "the copy of db on node1.example.org is denied traffic");
         holder.sh(onOwnDisk("docker compose -f /srv/db/compose.yaml up -d"));
         writes.assertAllAreOn(holder, "an update of both copies");
 

@@ -219,7 +219,7 @@ class LongProcedures {
         on(alder).reads("docker compose down");
         birch.docker().remove("notes");
         runNotes(alder, SINGLE);
-        on(alder).reads("is down: the copy on alder is denied traffic");
+        on(alder).reads("the copy of notes.example.org on alder is denied traffic");
         on(alder).followsStatus("forget");
         awaitNotes(alder);
 
@@ -248,7 +248,7 @@ class LongProcedures {
 
         birch.docker().remove("notes");
         runNotes(alder, SINGLE);
-        on(birch).reads("is down: the copy on alder is denied traffic");
+        on(birch).reads("the copy of notes.example.org on alder is denied traffic");
         on(birch).followsStatus("forget notes");
         awaitNotes(alder);
     }
@@ -316,7 +316,7 @@ class LongProcedures {
         eventually(() -> assertThat(notesAt(to)).doesNotContain(from.name()));
         runNotes(to, SINGLE);
         // A copy that was forgotten stays refused for ten minutes.
-        on(to).reads("is down: the copy on " + to.name() + " is denied traffic");
+        on(to).reads("the copy of notes.example.org on " + to.name() + " is denied traffic");
         on(to).followsStatus("forget notes");
         awaitNotes(to);
     }

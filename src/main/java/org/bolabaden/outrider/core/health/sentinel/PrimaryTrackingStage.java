@@ -34,7 +34,7 @@ import org.bolabaden.outrider.core.health.sentinel.decision.SentinelObservation;
 import org.bolabaden.outrider.core.health.sentinel.decision.SentinelObservationMessage;
 import org.bolabaden.outrider.core.health.sentinel.decision.SentinelPrimaryState;
 import org.bolabaden.outrider.core.health.sentinel.decision.SinglePrimaryService;
-import org.bolabaden.outrider.core.health.sentinel.risks.FailoverRiskDiagnostics;
+import org.bolabaden.outrider.core.health.sentinel.risks.FailoverReadiness;
 import org.bolabaden.outrider.core.health.sentinel.sessions.OldPrimary;
 import org.bolabaden.outrider.core.health.sentinel.sessions.PrimarySwitchover;
 import org.bolabaden.outrider.core.health.sentinel.sessions.RedisConnectionStatus;
@@ -74,7 +74,7 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
     private final Object moving = new Object();
     private final Faults warnings;
     private final RedisDataLossDetector dataLoss = new RedisDataLossDetector();
-    private final FailoverRiskDiagnostics failovers = new FailoverRiskDiagnostics();
+    private final Faults failovers = Faults.unlogged();
     private volatile List<SinglePrimaryService> trackedServices = List.of();
     private volatile PrimaryTracker.Snapshot inForce = new PrimaryTracker.Snapshot(Map.of());
     private volatile Map<ServiceName, Primary> primaries = Map.of();
@@ -353,7 +353,11 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
         publish();
         warnings.set(PrimaryWarnings.of(inForce, connector.infos(), now), now);
         dataLoss.check(inForce, connector.infos(), now).forEach(events::emit);
-        failovers.check(inForce.readiness(connector), now);
+        failovers.set(
+                inForce.readiness(connector).stream()
+                        .flatMap(FailoverReadiness::faults)
+                        .toList(),
+                now);
         if (isAtRest()) {
             worker.mayRest();
         }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.bolabaden.outrider.support.events.Cause;
 import org.bolabaden.outrider.support.events.CauseKind;
 import org.bolabaden.outrider.support.events.Condition;
@@ -84,17 +85,11 @@ record StatusHeadline(Condition condition, String text) {
     }
 
     private static String because(Cause cause, List<String> down) {
-        String name = cause.about().service().orElse(down.getFirst());
-        if (!cause.title().startsWith(name + " ")) {
+        if (down.size() > 1) {
             return ", because " + cause.title();
         }
-        String predicate = cause.title().substring(name.length() + 1);
-        String subject = down.size() == 1 ? "it" : name;
-        if (predicate.startsWith("is down: ")) {
-            return ", because " + predicate.substring("is down: ".length());
-        }
-        if (down.size() > 1 || (!predicate.equals("is down") && cause.kind() != CauseKind.VISIT)) {
-            return ", because " + subject + " " + predicate;
+        if (!cause.kind().isOutageOfOneSite()) {
+            return ", because " + cause.title().replaceFirst("^" + Pattern.quote(down.getFirst() + " "), "it ");
         }
         String detail = cause.effect().isEmpty() ? cause.why().split("[:;.] ", 2)[0] : cause.effect();
         return detail.isEmpty() ? "" : " (" + PrintableText.line(detail, MAX_DETAIL) + ")";

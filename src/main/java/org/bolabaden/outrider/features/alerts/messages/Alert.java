@@ -33,8 +33,6 @@ public record Alert(AlertType type, String subject, Cause cause, Cause reported,
     // A dead host without backends shows only by its silent Outrider.
     private static final Set<CauseKind> OF_A_NODE =
             Set.of(CauseKind.NODE, CauseKind.PROXY, CauseKind.ISOLATION, CauseKind.SIDECAR);
-    private static final Set<CauseKind> SAID_BY_THE_TITLE =
-            Set.of(CauseKind.SERVICE, CauseKind.GONE, CauseKind.VISIT, CauseKind.UPDATING);
 
     Alert(AlertType type, String subject, Cause cause, boolean onlyHere) {
         this(type, subject, cause, cause, onlyHere);
@@ -132,7 +130,7 @@ public record Alert(AlertType type, String subject, Cause cause, Cause reported,
     /** Returns it with the fields by which receivers select, and which a webhook gets. */
     Event asEvent() {
         boolean repeats = type != AlertType.SITE_DOWN
-                || (SAID_BY_THE_TITLE.contains(cause.kind())
+                || ((cause.kind().isOutageOfOneSite() || cause.kind() == CauseKind.UPDATING)
                         && cause.about().service().equals(service()));
         String reason = Stream.of(repeats ? cause.effect() : cause.title(), cause.why())
                 .filter(part -> !part.isEmpty())

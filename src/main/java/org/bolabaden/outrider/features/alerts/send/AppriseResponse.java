@@ -1,7 +1,9 @@
 package org.bolabaden.outrider.features.alerts.send;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
+import org.bolabaden.outrider.support.http.VertxHttpClient;
 
 /**
  * What a response of the Apprise API means. It answers 424 if any of its targets failed, and only the log in the
@@ -16,14 +18,15 @@ final class AppriseResponse {
 
     private AppriseResponse() {}
 
-    static DeliveryOutcome judge(DeliveryOutcome http) {
-        if (http.equals(new DeliveryOutcome.Delivered("HTTP 204"))) {
-            return DeliveryOutcome.Failed.refused("Apprise has no URLs under the configuration key"
-                    + " in this receiver's URL: add them in Apprise, or correct the receiver's 'url' in watcher.yaml");
+    /** Returns the outcome if the status alone does not tell it. */
+    static Optional<DeliveryOutcome> judge(VertxHttpClient.Response response) {
+        if (response.status() == 204) {
+            return Optional.of(DeliveryOutcome.Failed.refused("Apprise has no URLs under the configuration key"
+                    + " in this receiver's URL: add them in Apprise, or correct the receiver's 'url' in watcher.yaml"));
         }
-        return http.text().startsWith("HTTP 424") && SENT.matcher(http.text()).find()
-                ? new DeliveryOutcome.PartlyDelivered(
-                        "Apprise reached only some of its targets (HTTP 424): Apprise's log names those that failed")
-                : http;
+        return response.status() == 424 && SENT.matcher(response.body()).find()
+                ? Optional.of(new DeliveryOutcome.PartlyDelivered(
+                        "Apprise reached only some of its targets (HTTP 424): Apprise's log names those that failed"))
+                : Optional.empty();
     }
 }

@@ -118,7 +118,7 @@ public final class HeartbeatSender implements Stage {
             HttpClientOptions tls = new HttpClientOptions().setTrustOptions(SystemTrustManager.options(monitor.ca()));
             return refusal(VertxHttpClient.await(http.send(request, "", tls), DEADLINE));
         } catch (IOException | IllegalArgumentException failed) {
-            return Optional.of(NotificationSender.redacted(VertxHttpClient.describe(failed), secrets));
+            return Optional.of(secrets.shown(VertxHttpClient.describe(failed)));
         }
     }
 

@@ -6,12 +6,13 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.RequestOptions;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.bolabaden.outrider.core.config.settings.NotificationReceiver;
 import org.bolabaden.outrider.support.http.VertxHttpClient;
 import org.bolabaden.outrider.support.json.JsonTrees;
+import org.bolabaden.outrider.support.observe.ProgramOutputRedactor;
 import org.bolabaden.outrider.support.tls.SystemTrustManager;
 
 /** Posts one message over HTTP, and interprets the response. */
@@ -19,8 +20,8 @@ final class HttpPost {
     private static final int TOO_MANY = 429;
     // Apprise's response if the services behind it fail.
     private static final int TARGETS_FAILED = 424;
-    private static final Pattern WEB_PAGE = Pattern.compile("(?i)HTTP 2..: \\s*<(!doctype html|html)");
-    private static final Pattern NOT_OK = Pattern.compile("HTTP 2..: \\s*\\{\\s*\"ok\"\\s*:\\s*false");
+    private static final Pattern WEB_PAGE = Pattern.compile("(?i)\\s*<(!doctype html|html)");
+    private static final Pattern NOT_OK = Pattern.compile("\\s*\\{\\s*\"ok\"\\s*:\\s*false");
     private static final int MAX_READ = 4_096;
     private static final double MAX_PAUSE_SECONDS = 3_600;
 
@@ -31,23 +32,40 @@ final class HttpPost {
     }
 
     /** Sends the request. The future fails if no response comes. */
-    Future<DeliveryOutcome> send(MessagingServiceRequest message, Optional<Path> ca) {
+    Future<DeliveryOutcome> send(
+            MessagingServiceRequest message, NotificationReceiver receiver, ReceiverSecretReader secrets) {
         RequestOptions request = VertxHttpClient.request(message.method(), message.url())
                 .putHeader("Content-Type", "application/json; charset=utf-8");
         message.headers().forEach(request::putHeader);
-        HttpClientOptions tls = new HttpClientOptions().setTrustOptions(SystemTrustManager.options(ca));
-        return http.send(request, message.body(), tls).map(HttpPost::judge);
+        HttpClientOptions tls = new HttpClientOptions().setTrustOptions(SystemTrustManager.options(receiver.ca()));
+        return http.send(request, message.body(), tls)
+                .map(response -> receiver.target() instanceof NotificationReceiver.Channel channel
+                                && channel.service() == NotificationReceiver.Messenger.APPRISE
+                        ? AppriseResponse.judge(response).orElseGet(() -> judge(response, true, secrets))
+                        : judge(response, !(receiver.target() instanceof NotificationReceiver.Webhook), secrets));
     }
 
-    static DeliveryOutcome judge(VertxHttpClient.Response response) {
-        String text = "HTTP " + response.status() + excerpt(response.body());
-        if (response.status() >= 200 && response.status() < 300) {
-            return new DeliveryOutcome.Delivered(text);
-        }
-        if (response.status() >= 300 && response.status() < 400) {
-            return DeliveryOutcome.Failed.refused(text + "; redirects are not followed, so configure the final URL");
-        }
-        return new DeliveryOutcome.Failed(text, pause(response), failure(response.status()));
+    /** Judges a response. A messaging service, unlike a webhook, never takes a message with a web page or with "ok": false. */
+    static DeliveryOutcome judge(
+            VertxHttpClient.Response response, boolean ofMessagingService, ReceiverSecretReader secrets) {
+        String body = response.body();
+        String whole = secrets.without("HTTP " + response.status() + (body.isBlank() ? "" : ": " + body));
+        String text = secrets.shown(ProgramOutputRedactor.ofAny().shown(whole));
+        return switch (response.status() / 100) {
+            case 2 -> ofMessagingService ? taken(text, body) : new DeliveryOutcome.Delivered(text);
+            case 3 -> DeliveryOutcome.Failed.refused(text + "; redirects are not followed, so configure the final URL");
+            default ->
+                new DeliveryOutcome.Failed(
+                        text + remedy(response.status()), pause(response), failure(response.status()));
+        };
+    }
+
+    private static String remedy(int status) {
+        return switch (status) {
+            case 401, 403 -> "; renew its token, or the URL that contains the token";
+            case 404, 410 -> "; it may have been deleted: correct its URL";
+            default -> "";
+        };
     }
 
     private static DeliveryOutcome.Failure failure(int status) {
@@ -59,18 +77,15 @@ final class HttpPost {
                 : DeliveryOutcome.Failure.REFUSED;
     }
 
-    /** Returns a failure in place of a 2xx that no messaging service gives for a message that it has taken. */
-    static DeliveryOutcome ofMessagingService(DeliveryOutcome outcome) {
-        if (WEB_PAGE.matcher(outcome.text()).lookingAt()) {
+    private static DeliveryOutcome taken(String text, String body) {
+        if (WEB_PAGE.matcher(body).lookingAt()) {
             return DeliveryOutcome.Failed.refused(
                     "the response is a web page, not the receiver's API: correct the URL, or exempt Outrider from"
                             + " the authentication in front of it");
         }
-        return NOT_OK.matcher(outcome.text()).lookingAt() ? DeliveryOutcome.Failed.refused(outcome.text()) : outcome;
-    }
-
-    private static String excerpt(String body) {
-        return body.isBlank() ? "" : ": " + body;
+        return NOT_OK.matcher(body).lookingAt()
+                ? DeliveryOutcome.Failed.refused(text)
+                : new DeliveryOutcome.Delivered(text);
     }
 
     /**

@@ -7,6 +7,9 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLException;
 import org.bolabaden.outrider.core.config.settings.NotificationReceiver;
 import org.bolabaden.outrider.core.config.settings.NotificationReceiver.Discord;
 import org.bolabaden.outrider.core.config.settings.NotificationReceiver.Email;
@@ -20,12 +23,10 @@ import org.bolabaden.outrider.features.alerts.messages.NtfyBody;
 import org.bolabaden.outrider.features.alerts.messages.SlackBody;
 import org.bolabaden.outrider.features.alerts.messages.WebhookBody;
 import org.bolabaden.outrider.support.http.VertxHttpClient;
-import org.bolabaden.outrider.support.observe.PrintableText;
-import org.bolabaden.outrider.support.observe.ProgramOutputRedactor;
 
 /** Delivers one message to one receiver, in that receiver's format and within a deadline. */
 public final class NotificationSender {
-    private static final int MAX_TEXT = 220;
+
     private static final Duration HTTP_DEADLINE = Duration.ofSeconds(5);
     // Mail gets a longer deadline, because servers make unknown clients wait for the greeting; postscreen takes six
     // seconds.
@@ -59,55 +60,16 @@ public final class NotificationSender {
             throws InterruptedException {
         ReceiverSecretReader secrets = new ReceiverSecretReader();
         Duration within = receiver.target() instanceof Email ? MAIL_DEADLINE : HTTP_DEADLINE;
-        return switch (attempt(delivery, receiver, secrets, within)) {
-            case DeliveryOutcome.Delivered taken -> new DeliveryOutcome.Delivered(redacted(taken.text(), secrets));
-            case DeliveryOutcome.PartlyDelivered partly -> partly;
-            case DeliveryOutcome.Failed failed ->
-                new DeliveryOutcome.Failed(
-                        redacted(failed.text(), secrets) + remedy(failed.text()),
-                        failed.retryAfter(),
-                        failed.failure());
-        };
-    }
-
-    private static String remedy(String text) {
-        if (text.startsWith("HTTP 401") || text.startsWith("HTTP 403")) {
-            return "; renew its token, or the URL that contains the token";
-        }
-        if (text.startsWith("HTTP 404") || text.startsWith("HTTP 410")) {
-            return "; it may have been deleted: correct its URL";
-        }
-        if (text.startsWith("AUTH ")) {
-            return "; correct user and password_file";
-        }
-        return text.contains("SSL") ? "; check that its certificate is valid, and signed by a CA in 'ca'" : "";
-    }
-
-    /**
-     * Removes secrets from a receiver's response and then shortens it. In the other order, part of a secret could
-     * remain.
-     */
-    static String redacted(String text, ReceiverSecretReader secrets) {
-        String clean = secrets.without(text);
-        // A receiver's HTTP response also has everything hidden that looks like a secret. Other text is Outrider's own,
-        // and that filter could hide a file name in it.
-        return PrintableText.line(
-                clean.startsWith("HTTP ") ? ProgramOutputRedactor.ofAny().shown(clean) : clean, MAX_TEXT);
-    }
-
-    private DeliveryOutcome attempt(
-            NotificationWithIdempotencyKey delivery,
-            NotificationReceiver receiver,
-            ReceiverSecretReader secrets,
-            Duration within)
-            throws InterruptedException {
         try {
-            DeliveryOutcome outcome = VertxHttpClient.await(send(delivery, receiver, secrets), within);
-            return receiver.target() instanceof Webhook ? outcome : HttpPost.ofMessagingService(outcome);
+            return VertxHttpClient.await(send(delivery, receiver, secrets), within);
         } catch (IOException failed) {
-            return DeliveryOutcome.Failed.because(VertxHttpClient.describe(failed));
+            boolean ofTls = Stream.<Throwable>iterate(failed, Objects::nonNull, Throwable::getCause)
+                    .anyMatch(SSLException.class::isInstance);
+            return DeliveryOutcome.Failed.because(secrets.shown(VertxHttpClient.describe(failed))
+                    + (ofTls ? "; check that its certificate is valid, and signed by a CA in 'ca'" : ""));
         } catch (IllegalArgumentException impossible) {
-            return DeliveryOutcome.Failed.because("cannot be sent: " + VertxHttpClient.describe(impossible));
+            return DeliveryOutcome.Failed.because(
+                    secrets.shown("cannot be sent: " + VertxHttpClient.describe(impossible)));
         }
     }
 
@@ -119,16 +81,14 @@ public final class NotificationSender {
             case Webhook hook -> webhook(message, receiver, hook, secrets);
             case Ntfy ntfy -> ntfy(message, receiver, ntfy, secrets);
             case Discord discord ->
-                http.send(MessagingServiceRequest.toDiscord(message, secrets.url(discord.url())), receiver.ca());
+                http.send(MessagingServiceRequest.toDiscord(message, secrets.url(discord.url())), receiver, secrets);
             case Slack slack ->
                 http.send(
                         MessagingServiceRequest.post(secrets.url(slack.url()), Map.of(), SlackBody.of(message)),
-                        receiver.ca());
+                        receiver,
+                        secrets);
             case NotificationReceiver.Channel channel ->
-                http.send(MessagingServiceRequest.of(delivery, channel, receiver.pace(), secrets), receiver.ca())
-                        .map(outcome -> channel.service() == NotificationReceiver.Messenger.APPRISE
-                                ? AppriseResponse.judge(outcome)
-                                : outcome);
+                http.send(MessagingServiceRequest.of(delivery, channel, receiver.pace(), secrets), receiver, secrets);
             case Email email -> mail.send(email, receiver.ca(), MailText.of(message), message.node(), secrets);
         };
     }
@@ -148,7 +108,7 @@ public final class NotificationSender {
             String key = secrets.secret(hook.signatureFile().get());
             headers.put("X-Outrider-Signature", WebhookBody.signature(body, key));
         }
-        return http.send(MessagingServiceRequest.post(secrets.url(hook.url()), headers, body), receiver.ca());
+        return http.send(MessagingServiceRequest.post(secrets.url(hook.url()), headers, body), receiver, secrets);
     }
 
     /**
@@ -172,6 +132,6 @@ public final class NotificationSender {
                 : Map.of();
         URI publish = url.resolve(path.substring(0, slash + 1));
         return http.send(
-                MessagingServiceRequest.post(publish, headers, NtfyBody.of(message, ntfy, topic)), receiver.ca());
+                MessagingServiceRequest.post(publish, headers, NtfyBody.of(message, ntfy, topic)), receiver, secrets);
     }
 }

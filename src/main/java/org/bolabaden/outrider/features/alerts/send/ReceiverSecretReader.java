@@ -7,10 +7,13 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.core.config.settings.NotificationReceiver.Address;
+import org.bolabaden.outrider.support.observe.PrintableText;
 import org.bolabaden.outrider.support.secret.SecretFile;
 
 /** Reads the secrets of one delivery, anew each time, and keeps them out of whatever is said about it. */
 final class ReceiverSecretReader {
+    private static final int MAX_TEXT = 220;
+
     private static final int MAX_SECRET = 4_096;
     private static final int MIN_TO_HIDE = 4;
 
@@ -73,5 +76,10 @@ final class ReceiverSecretReader {
             clean = clean.replace(secret, "…");
         }
         return clean;
+    }
+
+    /** Removes the secrets from a text and then shortens it. In the other order, part of a secret could remain. */
+    String shown(String text) {
+        return PrintableText.line(without(text), MAX_TEXT);
     }
 }

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.bolabaden.outrider.core.config.settings.NotificationReceiver.Email;
 import org.bolabaden.outrider.features.alerts.messages.MailText;
@@ -24,6 +25,8 @@ import org.bolabaden.outrider.support.tls.SystemTrustManager;
 
 /** Sends one mail in a session of its own. */
 final class SmtpSender {
+    private static final Set<Integer> LOGIN_REFUSED = Set.of(530, 534, 535);
+
     private final Vertx vertx;
     private final HostResolver resolver;
     private final Duration deadline;
@@ -52,15 +55,16 @@ final class SmtpSender {
                 .addHeader("Auto-Submitted", "auto-generated");
         return resolver.answering(vertx, email.server(), deadline)
                 .compose(address -> send(mail, config.setHostname(HostResolver.text(address))))
-                .<DeliveryOutcome>map(sent -> new DeliveryOutcome.Delivered(
-                        "accepted by " + email.server() + " for " + String.join(", ", sent.getRecipients())))
-                .recover(SmtpSender::refusal)
+                .<DeliveryOutcome>map(sent -> new DeliveryOutcome.Delivered(secrets.shown(
+                        "accepted by " + email.server() + " for " + String.join(", ", sent.getRecipients()))))
+                .recover(failed -> refusal(failed, secrets))
                 .timeout(deadline.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    private static Future<DeliveryOutcome> refusal(Throwable failed) {
-        return failed instanceof SMTPException
-                ? Future.succeededFuture(DeliveryOutcome.Failed.refused(VertxHttpClient.describe(failed)))
+    private static Future<DeliveryOutcome> refusal(Throwable failed, ReceiverSecretReader secrets) {
+        return failed instanceof SMTPException refused
+                ? Future.succeededFuture(DeliveryOutcome.Failed.refused(secrets.shown(VertxHttpClient.describe(refused))
+                        + (LOGIN_REFUSED.contains(refused.getReplyCode()) ? "; correct user and password_file" : "")))
                 : Future.failedFuture(failed);
     }
 

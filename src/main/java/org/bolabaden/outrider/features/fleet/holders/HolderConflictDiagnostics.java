@@ -83,7 +83,7 @@ record HolderConflictDiagnostics(HolderStep step, HolderRecord holder, Instant s
         return Cause.ofOutage(
                         CauseKind.SECOND_COPY,
                         name() + " " + candidate.node(),
-                        name() + " is down: the copy on " + candidate.node() + " is denied traffic",
+                        "the copy of " + name() + " on " + candidate.node() + " is denied traffic",
                         text().description(),
                         "If " + candidate.id() + " has the data, remove any other copy"
                                 + (step.canBeForgotten(holder) ? " and run " + text().forget() : "")

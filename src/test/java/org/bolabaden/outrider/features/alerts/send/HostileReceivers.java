@@ -43,12 +43,10 @@ public final class HostileReceivers {
         int status = List.of(200, 302, 429, 500, 403, 429).get(input.length % 6);
         VertxHttpClient.Response response =
                 new VertxHttpClient.Response(status, body.lines().findFirst(), body);
-        return switch (HttpPost.judge(response)) {
-            case DeliveryOutcome.Delivered taken ->
-                Reading.taken().telling(NotificationSender.redacted(taken.text(), secrets));
+        return switch (HttpPost.judge(response, true, secrets)) {
+            case DeliveryOutcome.Delivered taken -> Reading.taken().telling(taken.text());
             case DeliveryOutcome.PartlyDelivered partly -> Reading.taken().telling(partly.text());
-            case DeliveryOutcome.Failed failed ->
-                Reading.refused(List.of(NotificationSender.redacted(failed.text(), secrets)));
+            case DeliveryOutcome.Failed failed -> Reading.refused(List.of(failed.text()));
         };
     }
 }

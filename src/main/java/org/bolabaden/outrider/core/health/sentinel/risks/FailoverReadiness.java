@@ -17,6 +17,7 @@ import org.bolabaden.outrider.core.health.sentinel.replies.RedisRole;
 import org.bolabaden.outrider.core.health.sentinel.sessions.RedisConnectionStatus;
 import org.bolabaden.outrider.core.health.sentinel.sessions.SentinelConnector;
 import org.bolabaden.outrider.core.health.sentinel.sessions.SentinelFailoverReadiness;
+import org.bolabaden.outrider.support.events.Fault;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.redis.AccessDenial;
 
@@ -126,5 +127,9 @@ public record FailoverReadiness(
                 .map(Map.Entry::getKey)
                 .sorted()
                 .toList();
+    }
+
+    public Stream<Fault> faults() {
+        return risks().stream().map(risk -> risk.fault(tracked.service()));
     }
 }

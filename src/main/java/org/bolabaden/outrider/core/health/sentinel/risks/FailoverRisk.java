@@ -1,7 +1,6 @@
 package org.bolabaden.outrider.core.health.sentinel.risks;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -10,6 +9,7 @@ import org.bolabaden.outrider.core.config.values.BackendId;
 import org.bolabaden.outrider.core.config.values.ServiceName;
 import org.bolabaden.outrider.support.events.Cause;
 import org.bolabaden.outrider.support.events.CauseKind;
+import org.bolabaden.outrider.support.events.Fault;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.jspecify.annotations.Nullable;
 
@@ -46,11 +46,14 @@ record FailoverRisk(
         return new FailoverRisk(subject, title, why, remedy, timeout, Optional.ofNullable(server));
     }
 
-    Cause cause(ServiceName service, Instant since) {
+    Fault fault(ServiceName service) {
+        return Fault.of(cause(service)).after(timeout);
+    }
+
+    Cause cause(ServiceName service) {
         if (subject.equals(WriteRefusalDiagnosis.SUBJECT)) {
             return Cause.ofOutage(
-                            CauseKind.WRITES_REFUSED, service.value(), title, why, remedy, List.of(service.value()))
-                    .began(since);
+                    CauseKind.WRITES_REFUSED, service.value(), title, why, remedy, List.of(service.value()));
         }
         return Cause.of(CauseKind.FAILOVER, service + " " + subject, title, why, remedy)
                 .effect(
@@ -60,8 +63,7 @@ record FailoverRisk(
                 .about(new Cause.About(
                         Optional.empty(),
                         Optional.of(service.value()),
-                        backend.map(id -> id.endpoint().toString())))
-                .began(since);
+                        backend.map(id -> id.endpoint().toString())));
     }
 
     /** Lists addresses in a sentence. */

@@ -28,6 +28,7 @@ import org.bolabaden.outrider.core.health.sentinel.replies.WriteRefusalCondition
 import org.bolabaden.outrider.core.health.sentinel.sessions.RedisConnectionStatus;
 import org.bolabaden.outrider.core.health.sentinel.sessions.SentinelFailoverReadiness;
 import org.bolabaden.outrider.support.events.Cause;
+import org.bolabaden.outrider.support.events.Faults;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -296,9 +297,9 @@ class FailoverRisksTest {
     }
 
     private List<String> causesAfter(int seconds) {
-        FailoverRiskDiagnostics diagnostics = new FailoverRiskDiagnostics();
-        diagnostics.check(List.of(readiness()), START);
-        diagnostics.check(List.of(readiness()), START.plusSeconds(seconds));
+        Faults diagnostics = Faults.unlogged();
+        diagnostics.set(readiness().faults().toList(), START);
+        diagnostics.set(readiness().faults().toList(), START.plusSeconds(seconds));
         return diagnostics.causes().stream().map(Cause::title).toList();
     }
 
@@ -532,16 +533,16 @@ class FailoverRisksTest {
 
     @Test
     void aRiskBecomesACauseWhenItHasLastedFiveSecondsWithoutABreak() {
-        FailoverRiskDiagnostics diagnostics = new FailoverRiskDiagnostics();
+        Faults diagnostics = Faults.unlogged();
         stops(sentinel(2), "connection refused");
 
-        diagnostics.check(List.of(readiness()), START);
-        diagnostics.check(List.of(), START.plusSeconds(1));
-        diagnostics.check(List.of(readiness()), START.plusSeconds(2));
-        diagnostics.check(List.of(readiness()), START.plusSeconds(6));
+        diagnostics.set(readiness().faults().toList(), START);
+        diagnostics.set(List.of(), START.plusSeconds(1));
+        diagnostics.set(readiness().faults().toList(), START.plusSeconds(2));
+        diagnostics.set(readiness().faults().toList(), START.plusSeconds(6));
         assertThat(diagnostics.causes()).isEmpty();
 
-        diagnostics.check(List.of(readiness()), START.plusSeconds(7));
+        diagnostics.set(readiness().faults().toList(), START.plusSeconds(7));
         assertThat(diagnostics.causes()).singleElement().returns(START.plusSeconds(2), Cause::since);
     }
 
@@ -563,7 +564,7 @@ class FailoverRisksTest {
                 .withLimits(WriteRefusalConditions.parse(("#Server " + info + " ").replace(" ", "\r\n")));
 
         assertThat(readiness().risks())
-                .flatMap(risk -> risk.cause(SERVICE, START).down())
+                .flatMap(risk -> risk.cause(SERVICE).down())
                 .hasSize(down ? 1 : 0);
     }
 
