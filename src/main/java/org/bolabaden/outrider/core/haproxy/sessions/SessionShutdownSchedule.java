@@ -37,6 +37,9 @@ final class SessionShutdownSchedule {
     /** The minimum time between reports of stray sessions to one non-primary server, unless the primary changes. */
     static final Duration QUIET = Duration.ofMinutes(1);
 
+    /** The time that the switch itself gets. A client that is cut before it returns to no primary, and waits for a retry. */
+    static final Duration HEAD_START = Duration.ofMillis(100);
+
     private static final long MIN_GAP = Duration.ofMillis(5).toNanos();
     private static final long MAX_GAP = Duration.ofMillis(250).toNanos();
     // The pause between searches for stale sessions is a quarter of the time since the switch or reload, and at least 5
@@ -124,6 +127,7 @@ final class SessionShutdownSchedule {
         episodes.keySet().removeIf(ref -> !pools.stale(ref));
         left.forEach(ref -> episode(ref, now));
         checkSoon(now);
+        nextAt = now + HEAD_START.toNanos();
     }
 
     /**

@@ -133,8 +133,15 @@ class SessionShutdownScheduleTest {
     }
 
     @Test
-    void aSwitchIsLookedAfterAtOnceAndThenEverMoreSparsely() {
+    void noClientIsCutBeforeHaproxyHasHadTimeToSwitch() {
         switched();
+
+        assertThat(cuts.dueIn(0)).isEqualTo(at(100));
+    }
+
+    @Test
+    void aSwitchIsLookedAfterAtOnceAndThenEverMoreSparsely() {
+        switchedAndTold();
         assertThat(cuts.dueIn(0)).isZero();
         assertThat(cuts.dueIn(at(3))).isEqualTo(at(-3));
 
@@ -186,7 +193,7 @@ class SessionShutdownScheduleTest {
         assertThat(cuts.dueIn(at(6_000))).isEqualTo(at(1_000));
 
         cuts.setDesired(offering(A), at(6_000));
-        assertThat(cuts.dueIn(at(6_000))).isZero();
+        assertThat(cuts.dueIn(at(6_000))).isEqualTo(at(100));
     }
 
     @Test
