@@ -320,7 +320,8 @@ public final class HaproxyReconcileLoop implements Stage {
 
     private boolean anotherWorker() throws IOException {
         schedule.pidChecked();
-        return reconciler.worker().pid() != workerPid;
+        // A renewal, which follows at once, reads the worker too.
+        return !reconciler.isRenewalDue() && reconciler.worker().pid() != workerPid;
     }
 
     private void fullPass() throws IOException {

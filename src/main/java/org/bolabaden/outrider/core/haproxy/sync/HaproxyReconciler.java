@@ -369,7 +369,7 @@ final class HaproxyReconciler {
      */
     boolean renewHolds() throws IOException {
         ActualState last = actual;
-        if (last == null || !records.isRenewalDue(ticker.nanos())) {
+        if (last == null || !isRenewalDue()) {
             return true;
         }
         Optional<List<ServerState>> rows = socket.stateTables().rows(last.worker(), records.watched());
@@ -402,6 +402,10 @@ final class HaproxyReconciler {
     /** Returns true while a hand-written server is kept out, which takes renewals and which a reload would end. */
     boolean holdsServers() {
         return records.holdsAny();
+    }
+
+    boolean isRenewalDue() {
+        return records.isRenewalDue(ticker.nanos());
     }
 
     /** Ends the holds, the weights and the pauses of checks that nothing would end once Outrider has stopped. */
