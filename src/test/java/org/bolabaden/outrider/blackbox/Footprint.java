@@ -13,7 +13,6 @@ import java.util.stream.Stream;
  *
  * @param threads the number of threads
  * @param descriptors the number of open file descriptors
- * @param residentKib the resident memory
  */
 record Footprint(long threads, long descriptors) {
     // Allows for threads that end when idle, and for the connections of checks in flight.
@@ -24,26 +23,9 @@ record Footprint(long threads, long descriptors) {
         return new Footprint(entries(process.resolve("task")), entries(process.resolve("fd")));
     }
 
-    /** Returns how far the resident memory is below its peak. */
-    static long givenBackKib(Sidecar sidecar) {
-        Path process = Path.of("/proc/" + sidecar.pid());
-        return kib(process, "VmHWM:") - kib(process, "VmRSS:");
-    }
-
     private static long entries(Path directory) {
         try (Stream<Path> all = Files.list(directory)) {
             return all.count();
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
-    }
-
-    private static long kib(Path process, String field) {
-        try (Stream<String> lines = Files.lines(process.resolve("status"))) {
-            return lines.filter(line -> line.startsWith(field))
-                    .mapToLong(line -> Long.parseLong(line.replaceAll("[^0-9]", "")))
-                    .findFirst()
-                    .orElseThrow();
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }

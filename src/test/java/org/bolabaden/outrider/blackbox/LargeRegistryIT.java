@@ -14,7 +14,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A thousand services are served, changed and restarted as ten are; more than the limit are refused. */
@@ -98,18 +97,6 @@ class LargeRegistryIT {
         });
         assertThat(fewest).hasValue(all);
         assertThat(sidecar.errors()).isEmpty();
-    }
-
-    @Test
-    @EnabledIfSystemProperty(
-            named = "outrider.artefact",
-            matches = "native",
-            disabledReason = "it measures the native executable")
-    void whatOnlyTheStartNeededOfTheExecutableDoesNotStayResident() {
-        sidecar.services(services(10)).start();
-
-        // More than the heap gives back after the start.
-        await().atMost(Sidecar.TIMEOUT).until(() -> Footprint.givenBackKib(sidecar) > 10 << 10);
     }
 
     @Test

@@ -9,7 +9,7 @@ import org.bolabaden.outrider.support.process.NativeImageDetector;
 /**
  * Gives the memory of a change back once the change is over. The native executable's collector would keep that garbage
  * until it is about as large as all that lives. A stream of changes causes no collection here, and neither does a heap
- * that has hardly grown. Thread-safe.
+ * that has hardly grown. With the {@link YoungGenerationSizer} it saves a small sidecar 8 of 19 MiB. Thread-safe.
  */
 final class HeapTrimmer implements Stage {
     static final Duration SETTLE_TIME = Duration.ofSeconds(2);

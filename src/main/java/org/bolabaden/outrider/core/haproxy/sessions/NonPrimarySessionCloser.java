@@ -8,12 +8,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import org.bolabaden.outrider.core.config.Stage;
 import org.bolabaden.outrider.core.config.values.ServiceName;
 import org.bolabaden.outrider.core.haproxy.desired.SinglePrimaryBackends;
-import org.bolabaden.outrider.core.haproxy.socket.ActualState;
 import org.bolabaden.outrider.core.haproxy.socket.CurrentWorkerSessions;
 import org.bolabaden.outrider.core.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.core.haproxy.socket.ServerRef;
@@ -154,15 +152,6 @@ public final class NonPrimarySessionCloser implements PrimaryFailoverListener, S
         worker.wake();
     }
 
-    @Override
-    public void read(ActualState actual) {
-        synchronized (lock) {
-            if (schedule.read(actual, ticker.nanos())) {
-                worker.wake();
-            }
-        }
-    }
-
     /** Cuts stale sessions if a pass is due, and returns the nanoseconds to wait before the next iteration. */
     public long iterate() {
         SinglePrimaryBackends pools;
@@ -201,12 +190,7 @@ public final class NonPrimarySessionCloser implements PrimaryFailoverListener, S
     }
 
     private CurrentWorkerSessions.@Nullable Found inCurrent(SinglePrimaryBackends pools) {
-        synchronized (lock) {
-            OptionalLong clean = schedule.cleanWorker(ticker.nanos());
-            if (clean.isPresent()) {
-                return new CurrentWorkerSessions.Found(clean.getAsLong(), Map.of());
-            }
-        }
+
         try {
             return current.cut(Set.copyOf(pools.pools().keySet()), this::stale);
         } catch (IOException gone) {

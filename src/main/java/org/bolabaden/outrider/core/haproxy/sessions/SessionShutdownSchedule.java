@@ -7,11 +7,9 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.Set;
 import org.bolabaden.outrider.core.config.values.ServiceName;
 import org.bolabaden.outrider.core.haproxy.desired.SinglePrimaryBackends;
-import org.bolabaden.outrider.core.haproxy.socket.ActualState;
 import org.bolabaden.outrider.core.haproxy.socket.ServerRef;
 import org.jspecify.annotations.Nullable;
 
@@ -60,8 +58,6 @@ final class SessionShutdownSchedule {
     private boolean frequent;
     private long disturbedAt;
     private long nextAt;
-    private OptionalLong cleanWorker = OptionalLong.empty();
-    private long readAt;
 
     /**
      * The sessions to non-primary servers that one search of all HAProxy workers found and closed.
@@ -154,31 +150,6 @@ final class SessionShutdownSchedule {
         frequent = true;
         disturbedAt = now;
         nextAt = now;
-    }
-
-    /**
-     * Takes another thread's reading of the current worker. Returns true if it shows stray sessions, which makes a
-     * search due.
-     */
-    boolean read(ActualState actual, long now) {
-        boolean stray = actual.serverStats().keySet().stream()
-                .anyMatch(server -> actual.sessions(server) > 0 && pools.stale(server));
-        cleanWorker =
-                stray ? OptionalLong.empty() : OptionalLong.of(actual.worker().pid());
-        readAt = now;
-        if (stray) {
-            nextAt = now;
-            // A sweep that is under way may have skipped this worker.
-            disturbedAt = frequent ? disturbedAt : now;
-        }
-        return stray;
-    }
-
-    /**
-     * Returns the current worker if a sweep need not ask it, since a recent reading has shown no stray session there.
-     */
-    OptionalLong cleanWorker(long now) {
-        return isAtRest() && now - readAt <= SWEEP.toNanos() ? cleanWorker : OptionalLong.empty();
     }
 
     /** Returns true if no switch or reload is recent, and the last search found no session to cut. */

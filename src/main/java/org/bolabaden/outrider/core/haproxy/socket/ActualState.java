@@ -41,12 +41,7 @@ public record ActualState(
      * @throws IOException if HAProxy does not answer within the socket's deadline, or another program answers
      */
     public static ActualState read(RuntimeSocket socket) throws IOException {
-        return of(ask(socket));
-    }
-
-    /** Returns the unparsed responses of a full reading: the worker, the servers' states, and the statistics. */
-    public static List<List<String>> ask(RuntimeSocket socket) throws IOException {
-        return socket.stateTables().all();
+        return of(socket.stateTables().all());
     }
 
     /**
@@ -76,7 +71,7 @@ public record ActualState(
     }
 
     /** Parses the response to {@code show info}, followed by a table of states and by tables of statistics. */
-    public static ActualState of(List<List<String>> responses) throws UnreadableReplyException {
+    private static ActualState of(List<List<String>> responses) throws UnreadableReplyException {
         Map<ServerRef, ServerState> states = new LinkedHashMap<>();
         Map<ServerRef, ProxyStats> servers = new HashMap<>();
         Map<String, ProxyStats> backends = new HashMap<>();

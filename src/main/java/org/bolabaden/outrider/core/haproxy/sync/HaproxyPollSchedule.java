@@ -40,11 +40,6 @@ final class HaproxyPollSchedule {
         return fullPassAt - ticker.nanos();
     }
 
-    /** Returns the time after which the reconcile loop no longer waits for a {@link CombinedPoll}. */
-    long nanosToOwnReading() {
-        return nanosToFullPass() + MAX_DEFERRAL;
-    }
-
     boolean isFullPassDue(long now) {
         return now - fullPassAt >= 0;
     }

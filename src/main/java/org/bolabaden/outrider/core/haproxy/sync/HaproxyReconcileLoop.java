@@ -51,7 +51,7 @@ public final class HaproxyReconcileLoop implements Stage {
     private final PeriodicWorker worker;
     private final LatestHaproxyState reading = new LatestHaproxyState();
     private final HaproxyWorkerPidTracker pidTracker = new HaproxyWorkerPidTracker(this::wake);
-    private final CombinedPoll combinedPoll = new CombinedPoll(this::wake);
+
     private final AtomicReference<@Nullable PendingDesiredState> waiting = new AtomicReference<>();
     private final AtomicBoolean readRequested = new AtomicBoolean();
     // The worker that a reload waits for; a reading is not repeated for one that follows the plan already.
@@ -168,10 +168,6 @@ public final class HaproxyReconcileLoop implements Stage {
         return pidTracker;
     }
 
-    public CombinedPoll combinedPoll() {
-        return combinedPoll;
-    }
-
     public Optional<SocketMisconfiguration> socketFault() {
         return access.fault()
                 .filter(fault -> withheld.isEmpty() || fault.type() != SocketMisconfiguration.Type.BELOW_ADMIN);
@@ -224,16 +220,14 @@ public final class HaproxyReconcileLoop implements Stage {
 
     /** Runs one iteration of the reconcile loop: the work that is due, or was requested since the last iteration. */
     void iterate() {
-        Optional<CombinedPoll.Responses> shared = combinedPoll.collect();
+
         try {
             pidTracker.throwTimeout();
-            step(ticker.nanos(), shared);
+            step(ticker.nanos());
             if (!reconciler.renewHolds() || !reconciler.glance()) {
                 fullPass();
             }
-            if (sharesReadings()) {
-                combinedPoll.order(ticker.nanos() + schedule.nanosToFullPass());
-            }
+
         } catch (FollowingLimit.Exceeded tooLarge) {
             stopFollowing(tooLarge);
         } catch (IOException gone) {
@@ -266,9 +260,7 @@ public final class HaproxyReconcileLoop implements Stage {
         if (!up) {
             return stoppedFollowing ? HaproxyPollSchedule.FULL_PASS : HaproxyPollSchedule.RETRY;
         }
-        long toReading = sharesReadings()
-                ? schedule.nanosToOwnReading()
-                : isWatched() ? schedule.nanosToFullPass() : schedule.nanosToNext();
+        long toReading = isWatched() ? schedule.nanosToFullPass() : schedule.nanosToNext();
         return reconciler.restsServers() ? Math.min(toReading, Rests.GLANCE) : toReading;
     }
 
@@ -276,17 +268,12 @@ public final class HaproxyReconcileLoop implements Stage {
         return pidTracker.covers(workerPid) && !reconciler.holdsServers();
     }
 
-    /** A full reading of many servers would hold up the passive checks. */
-    private boolean sharesReadings() {
-        return isWatched() && !schedule.isReplaying() && reading.bound().size() <= CombinedPoll.FEW_SERVERS;
-    }
-
     /** Returns true if a plan or a reading is waiting. While HAProxy is silent, neither is a reason to retry sooner. */
     boolean hasWork() {
         return up && (waiting.get() != null || readRequested.get());
     }
 
-    private void step(long now, Optional<CombinedPoll.Responses> shared) throws IOException {
+    private void step(long now) throws IOException {
         PendingDesiredState next = upToDate(waiting.getAndSet(null));
         if (next != null) {
             current = current == null || tried ? next : PendingDesiredState.newest(current, next);
@@ -296,11 +283,6 @@ public final class HaproxyReconcileLoop implements Stage {
         }
         if (next != null && up && !readRequested.get() && schedule.mayDefer(now)) {
             apply();
-        } else if (shared.isPresent() && next == null && !readRequested.get() && isWatched()) {
-            ActualState actual = reconciler.take(ActualState.of(shared.get().tables()));
-            readAt = shared.get().askedAt();
-            fullPass(actual, now);
-            primaryListener.read(actual);
         } else if (isReadRequested() || !up || schedule.isFullPassDue(now)) {
             fullPass();
         } else if (schedule.isPidCheckDue(now) && anotherWorker()) {
@@ -328,10 +310,6 @@ public final class HaproxyReconcileLoop implements Stage {
         long began = ticker.nanos();
         ActualState actual = reconciler.refresh();
         readAt = ticker.nanos();
-        fullPass(actual, began);
-    }
-
-    private void fullPass(ActualState actual, long began) throws IOException {
         if (!contacted) {
             contacted = true;
             outdated = firstContact.onFirstContact(actual);

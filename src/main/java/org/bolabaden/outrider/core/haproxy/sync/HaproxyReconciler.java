@@ -118,11 +118,7 @@ final class HaproxyReconciler {
 
     /** Reads HAProxy's whole state again. */
     ActualState refresh() throws IOException {
-        return take(ActualState.read(socket));
-    }
-
-    /** Takes a full reading that began after the last command. */
-    ActualState take(ActualState now) {
+        ActualState now = ActualState.read(socket);
         ActualState before = actual;
         sender.confirm(now);
         if (before != null && !now.worker().continues(before.worker())) {

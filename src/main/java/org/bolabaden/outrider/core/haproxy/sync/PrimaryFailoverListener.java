@@ -2,7 +2,6 @@ package org.bolabaden.outrider.core.haproxy.sync;
 
 import java.util.Map;
 import org.bolabaden.outrider.core.haproxy.desired.SinglePrimaryBackends;
-import org.bolabaden.outrider.core.haproxy.socket.ActualState;
 import org.bolabaden.outrider.core.haproxy.socket.ServerRef;
 
 /** Receives the changes in single-primary pools, on the reconcile loop's thread. Must not block. */
@@ -22,7 +21,4 @@ public interface PrimaryFailoverListener {
 
     /** Called when a new worker answers without an outage in between, so that the previous one is now an old worker. */
     default void reloaded() {}
-
-    /** Called with each {@link CombinedPoll}, after it was compared with the plan. */
-    default void read(ActualState actual) {}
 }

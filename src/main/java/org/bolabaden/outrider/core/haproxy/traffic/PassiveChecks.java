@@ -11,7 +11,6 @@ import org.bolabaden.outrider.core.config.values.BackendId;
 import org.bolabaden.outrider.core.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.core.haproxy.socket.SocketMisconfiguration;
 import org.bolabaden.outrider.core.haproxy.socket.WorkerInfo;
-import org.bolabaden.outrider.core.haproxy.sync.CombinedPoll;
 import org.bolabaden.outrider.core.haproxy.sync.DryRunChanges;
 import org.bolabaden.outrider.core.haproxy.sync.DryRunCommandReporter;
 import org.bolabaden.outrider.core.haproxy.sync.HaproxyReconcileLoop;
@@ -30,8 +29,7 @@ import org.bolabaden.outrider.support.observe.Trigger;
  * as the quicker of the last two readings took, and at least 100 ms. Once no counter has moved for ten readings, it is
  * at least half a second.
  *
- * <p>Each reading also tells which worker answers, which spares the {@link HaproxyReconcileLoop} its own request. The
- * reading that is nearest to the reconcile loop's periodic pass is a {@link CombinedPoll}.
+ * <p>Each reading also tells which worker answers, which spares the {@link HaproxyReconcileLoop} its own request.
  */
 public final class PassiveChecks implements Stage {
     private static final long MIN_PAUSE = Duration.ofMillis(100).toNanos();
@@ -128,8 +126,7 @@ public final class PassiveChecks implements Stage {
             return Optional.empty();
         }
         Map<String, ServerCounters> earlier = before;
-        Optional<CombinedPoll.Order> order = reconcileLoop.combinedPoll().dueBy(now + pause / 2);
-        before = order.isPresent() ? reader.readFor(order.get()) : reader.read(bound.keySet());
+        before = reader.read(bound.keySet());
         before.forEach((server, counters) -> {
             ServerCounters then = earlier.get(server);
             BackendId backend = bound.get(server);

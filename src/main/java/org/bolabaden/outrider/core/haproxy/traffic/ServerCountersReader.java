@@ -6,12 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.core.haproxy.socket.ActualState;
 import org.bolabaden.outrider.core.haproxy.socket.ResponseTableCursor;
 import org.bolabaden.outrider.core.haproxy.socket.RuntimeSocket;
-import org.bolabaden.outrider.core.haproxy.socket.UnreadableReplyException;
 import org.bolabaden.outrider.core.haproxy.socket.WorkerInfo;
-import org.bolabaden.outrider.core.haproxy.sync.CombinedPoll;
 
 /**
  * Reads the counters of HAProxy's servers. With many servers, it first reads those of the backends, and then only the
@@ -21,6 +18,8 @@ import org.bolabaden.outrider.core.haproxy.sync.CombinedPoll;
 final class ServerCountersReader {
     // With more moved backends than this, all servers are read in one table, which also keeps the request short.
     private static final int MAX_BACKENDS = 100;
+    // Up to this many servers, one request for all is cheaper than two.
+    static final int FEW_SERVERS = 200;
 
     private final RuntimeSocket socket;
     private Map<String, Backend> backends = Map.of();
@@ -44,7 +43,7 @@ final class ServerCountersReader {
         Map<String, Backend> before = desired.equals(servers) ? backends : Map.of();
         // If an exchange fails, the next reading is a whole one.
         backends = Map.of();
-        Map<String, Backend> now = desired.size() > CombinedPoll.FEW_SERVERS ? readBackends() : Map.of();
+        Map<String, Backend> now = desired.size() > FEW_SERVERS ? readBackends() : Map.of();
         String[] ofMoved = now.entrySet().stream()
                 .filter(backend -> !backend.getValue().equals(before.get(backend.getKey())))
                 .limit(MAX_BACKENDS + 1L)
@@ -66,16 +65,6 @@ final class ServerCountersReader {
         return last;
     }
 
-    /** Returns the counters of a full reading, which also fills the reconcile loop's order. */
-    Map<String, ServerCounters> readFor(CombinedPoll.Order order) throws IOException {
-        backends = Map.of();
-        long askedAt = System.nanoTime();
-        List<List<String>> responses = ActualState.ask(socket);
-        last = ServerCounters.parse(statistics(responses));
-        order.deliver(new CombinedPoll.Responses(responses, askedAt));
-        return last;
-    }
-
     /** Returns the worker that answered the last reading. */
     Optional<WorkerInfo> worker() {
         return worker;
@@ -87,10 +76,7 @@ final class ServerCountersReader {
     }
 
     private List<String> table(String request) throws IOException {
-        return statistics(socket.tables("show info", request));
-    }
-
-    private List<String> statistics(List<List<String>> responses) throws UnreadableReplyException {
+        List<List<String>> responses = socket.tables("show info", request);
         worker = Optional.of(WorkerInfo.parse(responses.getFirst()));
         threadGroups = WorkerInfo.threadGroups(responses.getFirst());
         return responses.getLast();

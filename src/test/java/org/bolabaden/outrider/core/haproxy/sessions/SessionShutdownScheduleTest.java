@@ -5,17 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.core.config.values.ServiceName;
 import org.bolabaden.outrider.core.haproxy.desired.SinglePrimaryBackends;
 import org.bolabaden.outrider.core.haproxy.sessions.SessionShutdownSchedule.Report;
 import org.bolabaden.outrider.core.haproxy.sessions.SessionShutdownSchedule.Search;
-import org.bolabaden.outrider.core.haproxy.socket.ActualState;
-import org.bolabaden.outrider.core.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.core.haproxy.socket.ServerRef;
-import org.bolabaden.outrider.core.haproxy.socket.TrafficTotals;
-import org.bolabaden.outrider.core.haproxy.socket.WorkerInfo;
 import org.junit.jupiter.api.Test;
 
 /** When it looks and what it tells, to the nanosecond; times are milliseconds since A was replaced by B. */
@@ -66,61 +61,6 @@ class SessionShutdownScheduleTest {
     private double gapAfter(double began, double ended) {
         looked(NOTHING, began, ended);
         return cuts.dueIn(at(ended)) / 1e6;
-    }
-
-    private static ActualState withASessionAt(ServerRef server) {
-        TrafficTotals one = new TrafficTotals(false, 1, 1, 1, 0, 0, 0, 0, 0, 0, 0, 0, 0);
-        ProxyStats row = new ProxyStats(
-                server.backend(),
-                server.server(),
-                false,
-                "",
-                "",
-                "",
-                false,
-                false,
-                "",
-                Optional.empty(),
-                0,
-                0,
-                0,
-                Duration.ZERO,
-                1,
-                one);
-        return new ActualState(new WorkerInfo(7, "3.2.0", 1), Map.of(), Map.of(server, row), Map.of());
-    }
-
-    @Test
-    void aRecentReadingWithoutStraySessionsSparesOnlyTheSweepItsQuestion() {
-        switched();
-        cuts.read(withASessionAt(B), at(1));
-        assertThat(cuts.cleanWorker(at(2))).isEmpty();
-
-        looked(NOTHING, 5_000, 5_001);
-        assertThat(cuts.read(withASessionAt(B), at(6_000))).isFalse();
-        assertThat(cuts.cleanWorker(at(7_001))).hasValue(7);
-        assertThat(cuts.cleanWorker(at(8_001))).isEmpty();
-    }
-
-    @Test
-    void aReadingWithAStraySessionMakesALookDueAtOnce() {
-        switched();
-        looked(NOTHING, 5_000, 5_001);
-
-        assertThat(cuts.read(withASessionAt(A), at(6_000))).isTrue();
-        assertThat(cuts.dueIn(at(6_000))).isZero();
-        assertThat(cuts.cleanWorker(at(6_000))).isEmpty();
-    }
-
-    @Test
-    void aStraySessionThatIsReadDuringASweepGetsAnotherLookAtOnce() {
-        switched();
-        looked(NOTHING, 5_000, 5_001);
-
-        cuts.read(withASessionAt(A), at(7_005));
-        looked(NOTHING, 7_001, 7_010);
-
-        assertThat(cuts.dueIn(at(7_010))).isZero();
     }
 
     @Test

@@ -24,9 +24,7 @@ import org.bolabaden.outrider.core.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.core.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.core.haproxy.PatientSocket;
 import org.bolabaden.outrider.core.haproxy.Plans;
-import org.bolabaden.outrider.core.haproxy.socket.ActualState;
 import org.bolabaden.outrider.core.haproxy.socket.RuntimeSocket;
-import org.bolabaden.outrider.core.haproxy.sync.CombinedPoll;
 import org.bolabaden.outrider.core.haproxy.sync.DrivenHaproxy;
 import org.bolabaden.outrider.core.haproxy.sync.HaproxyReconcileLoop;
 import org.bolabaden.outrider.core.haproxy.sync.ReconcileMetricsListener;
@@ -88,7 +86,7 @@ class PassiveChecksTest {
     @EachHaproxy
     void ofManyServersOnlyThoseWithTrafficAreReadAgain(HaproxyVersion version) throws Exception {
         EchoServer echo = open.add(new EchoServer("echo"));
-        String[] quiet = IntStream.rangeClosed(0, CombinedPoll.FEW_SERVERS)
+        String[] quiet = IntStream.rangeClosed(0, ServerCountersReader.FEW_SERVERS)
                 .mapToObj(number -> "server s" + number + " 127.0.0.1:1")
                 .toArray(String[]::new);
         haproxy = open.add(HaproxyProcess.of(version)
@@ -106,13 +104,6 @@ class PassiveChecksTest {
         Awaitility.await().untilAsserted(() -> assertThat(reader.read(servers)).isEqualTo(counters()));
         assertThat(reader.read(servers).get(WEB + "/echo").sessionsTotal()).isOne();
         assertThat(reader.read(servers).get("quiet/s0")).isSameAs(first);
-
-        CombinedPoll shared = new CombinedPoll(() -> {});
-        shared.order(0);
-        CombinedPoll.Order order = shared.dueBy(0).orElseThrow();
-        Awaitility.await().untilAsserted(() -> assertThat(reader.readFor(order)).isEqualTo(counters()));
-        assertThat(ActualState.of(shared.collect().orElseThrow().tables()).servers())
-                .hasSize(servers.size());
     }
 
     private Map<String, ServerCounters> counters() throws IOException {
