@@ -202,6 +202,32 @@ class DemoIT {
 
     @Test
     @Tag("long")
+    void itsStartIsNoIncidentAndTheIncidentOfAKilledOnlyContainerKeepsItsExitCode() throws IOException {
+        assumeTrue(Chromium.installed(), "no Chromium on this machine: install chromium-headless-shell");
+        start(List.of(TraefikProcess.program(), Programs.need("haproxy", "haproxy")));
+        await().atMost(TIMEOUT.multipliedBy(2)).until(() -> printed().contains("Ctrl-C"));
+        Files.writeString(
+                directory.resolve("node1/containers/solo.labels"),
+                shown("labels").getFirst().replace("wiki", "solo"));
+        try (Chromium chromium = new Chromium()) {
+            PageReader reader = PageReader.at(chromium, 9181, "")
+                    .reads("#matrix [aria-label^='solo.local on node1']", "serves")
+                    .awaits("All is well")
+                    .reads("#incidents", "None so far");
+
+            demo.descendants()
+                    .filter(process -> process.info().commandLine().orElse("").contains("container-solo"))
+                    .forEach(ProcessHandle::destroyForcibly);
+
+            reader.reads("#troubles", "solo.local is down").awaits("All is well");
+            assertThat(reader.page().locator("#incidents li").first().innerText())
+                    .contains("solo.local", "exited with code 137")
+                    .doesNotContain("starting");
+        }
+    }
+
+    @Test
+    @Tag("long")
     void withoutTraefikAndRedisItSaysSoAndRunsTheOtherSteps() throws IOException, InterruptedException {
         start(List.of(Programs.need("haproxy", "haproxy")), "--once");
 
