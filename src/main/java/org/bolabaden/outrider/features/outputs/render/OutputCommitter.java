@@ -195,8 +195,8 @@ record OutputCommitter(
                 clock.instant());
     }
 
+    /** Each round tries it again, since a disk can be mended without any change of the text. */
     private void notWritten(OutputText text, IOException fault) {
-        retries.failed(text.output(), attempt(text), clock.instant());
         reporter.finish(
                 OutputUpdateResult.notWritten(text.template(), ErrorText.notWritten(text.output(), fault)),
                 clock.instant());
