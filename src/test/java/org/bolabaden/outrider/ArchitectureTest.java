@@ -17,15 +17,10 @@ import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.core.config.Stage;
 import org.bolabaden.outrider.core.plan.PlanInput;
@@ -89,10 +84,6 @@ class ArchitectureTest {
         assertThat(wrong).isEmpty();
     }
 
-
-
-
-
     @Test
     void theListOfFeaturesNamesEachOfThem() {
         assertThat(CLASSES.get(ROOT + "features.FeatureList").getReferencedClassObjects().stream()
@@ -136,7 +127,7 @@ class ArchitectureTest {
     @Test
     void noStageIsPartOfACycle() {
         slices().matching(ROOT + "(*).(*)..").should().beFreeOfCycles().check(CLASSES);
-slices().matching(ROOT + "(*).(*).(*)..").should().beFreeOfCycles().check(CLASSES);
+        slices().matching(ROOT + "(*).(*).(*)..").should().beFreeOfCycles().check(CLASSES);
     }
 
     @Test
@@ -158,7 +149,8 @@ slices().matching(ROOT + "(*).(*).(*)..").should().beFreeOfCycles().check(CLASSE
     void theModelOfTraefikReadsNoFileAndKnowsNoOtherPartOfTheFleet() {
         ArchRuleDefinition.noClasses()
                 .that()
-                .resideInAPackage(ROOT + "features.fleet.traefik.model").should()
+                .resideInAPackage(ROOT + "features.fleet.traefik.model")
+                .should()
                 .dependOnClassesThat(resideInAnyPackage(ROOT + "features.fleet..", "java.nio.file..")
                         .and(resideOutsideOfPackage(ROOT + "features.fleet.traefik.model")))
                 .check(CLASSES);
@@ -172,7 +164,14 @@ slices().matching(ROOT + "(*).(*).(*)..").should().beFreeOfCycles().check(CLASSE
     void onlyRenderAndProxyFilesWriteIntoTheProxiesDirectories() {
         Stream<String> writers = CLASSES.stream()
                 .filter(resideInAnyPackage(ROOT + "core..", ROOT + "features.."))
-.filter(resideOutsideOfPackages(ROOT + "core.config..", ROOT + "core.health..", ROOT + "core.report..", ROOT + "features.distribution..", ROOT + "features.alerts..", ROOT + "features.outputs.render..", ROOT + "features.outputs.proxyfiles.."))
+                .filter(resideOutsideOfPackages(
+                        ROOT + "core.config..",
+                        ROOT + "core.health..",
+                        ROOT + "core.report..",
+                        ROOT + "features.distribution..",
+                        ROOT + "features.alerts..",
+                        ROOT + "features.outputs.render..",
+                        ROOT + "features.outputs.proxyfiles.."))
                 .filter(type -> type.getAccessesFromSelf().stream().anyMatch(isTo(WRITING)))
                 .map(JavaClass::getSimpleName);
 
@@ -196,7 +195,8 @@ slices().matching(ROOT + "(*).(*).(*)..").should().beFreeOfCycles().check(CLASSE
     @Test
     void onlyThePlannerTellsTheRulesApart() {
         assertThat(CLASSES.get(ServerStateRule.class).getFieldAccessesToSelf())
-                .extracting(access -> access.getOriginOwner().getPackageName()).containsOnly(ROOT + "core.plan");
+                .extracting(access -> access.getOriginOwner().getPackageName())
+                .containsOnly(ROOT + "core.plan");
     }
 
     @Test

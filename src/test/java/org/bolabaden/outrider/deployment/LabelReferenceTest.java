@@ -11,7 +11,8 @@ class LabelReferenceTest {
     @Test
     void theReferenceHasARowForEachLabelThatOutriderReads() {
         List<String> read = all(
-                "= \"(outrider\\.[a-z.]+)\";", "src/main/java/org/bolabaden/outrider/features/fleet/docker/OutriderLabels.java");
+                "= \"(outrider\\.[a-z.]+)\";",
+                "src/main/java/org/bolabaden/outrider/features/fleet/docker/OutriderLabels.java");
 
         assertThat(all("(?m)^\\| `(outrider\\.[a-z.]+)` \\|", "docs/reference/labels.md"))
                 .isNotEmpty()

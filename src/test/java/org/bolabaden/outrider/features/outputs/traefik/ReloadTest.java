@@ -104,8 +104,7 @@ class ReloadTest {
                         new HealthCheckDefinition.Schedule(Duration.ofHours(1), Duration.ofMillis(500))),
                 new HealthCheckDefinition.Http.Request("GET", "/_healthz", java.util.Optional.empty(), Map.of()),
                 HealthCheckDefinition.Http.Expectation.of(
-                        org.bolabaden.outrider.core.config.checks.HttpStatusRanges.DEFAULT,
-                        java.util.Optional.empty()),
+                        org.bolabaden.outrider.core.config.checks.HttpStatusRanges.DEFAULT, java.util.Optional.empty()),
                 Optional.empty(),
                 HttpVersion.HTTP_1_1);
         traefik.write("out.yaml", text(service(S).check(rare).peer(one.port()).peer(two.port())));

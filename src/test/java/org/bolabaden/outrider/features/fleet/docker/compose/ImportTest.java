@@ -41,8 +41,7 @@ class ImportTest {
         return SourceFile.of(Path.of(name), text.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static String written(
-            List<Container> containers, org.bolabaden.outrider.core.config.Registry existing) {
+    private static String written(List<Container> containers, org.bolabaden.outrider.core.config.Registry existing) {
         return ImportedRegistryWriter.of(
                 new ServiceImporter("node1", RunningTraefikConfig.NONE).ofContainers(containers), existing);
     }
@@ -57,8 +56,7 @@ class ImportTest {
     /** What is printed for these files, which has no error. */
     private String imported(SourceFile... files) throws Exception {
         String text = written(
-                containers(Map.of("DOMAIN", "example.org"), files),
-                org.bolabaden.outrider.core.config.Registry.EMPTY);
+                containers(Map.of("DOMAIN", "example.org"), files), org.bolabaden.outrider.core.config.Registry.EMPTY);
         Path file = Files.writeString(directory.resolve("services.yaml"), text);
         assertThat(ConfigurationDirectory.ofFile(file, Map.of()).lint())
                 .as(text)
