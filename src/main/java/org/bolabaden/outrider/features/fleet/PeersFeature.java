@@ -59,6 +59,7 @@ public record PeersFeature(OwnReportExchange exchange, CurrentRouting currentRou
                 contact(peer),
                 peer.since(),
                 peer.fault().orElse(""),
+                peer.wrongResponse(),
                 peer.up() ? peer.lastReport().map(NodeReport::deadProxies).orElse(Map.of()) : Map.of(),
                 link(peer));
     }

@@ -260,10 +260,13 @@ final class NodeFaultDiagnoser {
                         node.name(),
                         "Outrider on " + name + " does not answer",
                         node.why(),
-                        withDns(
-                                node,
-                                "If that host is up and reachable, start Outrider there, or allow this node to connect to"
-                                        + " its api.listen address."))
+                        node.answersWrongly()
+                                ? "Correct 'node:' and 'peers:' in watcher.yaml there, or the address that this node has for "
+                                        + name + "."
+                                : withDns(
+                                        node,
+                                        "If that host is up and reachable, start Outrider there, or allow this node to connect to"
+                                                + " its api.listen address."))
                 .recovery("Outrider on " + name + " answers again")
                 .effect("its proxies may get no updates")
                 .aboutNode(node.name())

@@ -49,6 +49,7 @@ public record OverviewInput(
      *
      * @param since when its contact last changed
      * @param why why it does not answer
+     * @param answersWrongly whether something answers at its address, but not with its report
      * @param deadProxies why each of its dead proxies counts as dead, by the proxy's name
      * @param planned whether it is drained or in a maintenance window
      * @param link this node's detour around a missing link to it; empty if the link works, or no other node reaches it
@@ -61,6 +62,7 @@ public record OverviewInput(
             Contact contact,
             Instant since,
             String why,
+            boolean answersWrongly,
             Map<String, String> deadProxies,
             boolean planned,
             Optional<MissingLink> link,
@@ -75,7 +77,7 @@ public record OverviewInput(
                 String why,
                 Map<String, String> deadProxies,
                 boolean planned) {
-            this(name, contact, since, why, deadProxies, planned, Optional.empty(), false, "");
+            this(name, contact, since, why, false, deadProxies, planned, Optional.empty(), false, "");
         }
     }
 

@@ -35,6 +35,7 @@ public final class Findings {
             OverviewInput.Contact contact,
             Instant since,
             String fault,
+            boolean answersWrongly,
             Map<String, String> deadProxies,
             Optional<OverviewInput.MissingLink> link) {}
 

@@ -140,8 +140,8 @@ public final class NodeStateCollector {
         names.addAll(configuration.services().nodes().keySet());
         configuration.services().backends().forEach(backend -> names.add(backend.node()));
         names.addAll(found.nodes);
-        Findings.OfPeer own =
-                new Findings.OfPeer(OverviewInput.Contact.ANSWERS, found.now(), "", deadProxies, Optional.empty());
+        Findings.OfPeer own = new Findings.OfPeer(
+                OverviewInput.Contact.ANSWERS, found.now(), "", false, deadProxies, Optional.empty());
         return names.stream()
                 .map(name -> node(name, name.equals(self) ? own : found.peers.get(name), found))
                 .toList();
@@ -157,6 +157,7 @@ public final class NodeStateCollector {
                 sidecar.contact(),
                 sidecar.since(),
                 sidecar.fault(),
+                sidecar.answersWrongly(),
                 sidecar.deadProxies(),
                 away,
                 sidecar.link(),

@@ -403,7 +403,7 @@ class OverviewTest {
                 List.of(
                         new OverviewInput.OfNode("a", Contact.ANSWERS, NOW, "", Map.of(), false),
                         new OverviewInput.OfNode(
-                                "b", Contact.ANSWERS, NOW, "", Map.of(), false, Optional.empty(), true, "")),
+                                "b", Contact.ANSWERS, NOW, "", false, Map.of(), false, Optional.empty(), true, "")),
                 List.of(services),
                 List.of(),
                 Optional.empty(),
