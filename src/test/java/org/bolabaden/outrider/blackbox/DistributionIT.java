@@ -190,7 +190,7 @@ class DistributionIT {
 
         Files.move(away, repository.bare());
         sidecar.awaitEvent(
-                "registry_fetched", event -> event.path("reason").asText().contains("again"));
+                "registry_fetched", event -> event.path("reason").asText().contains("no longer fails"));
         push(7201);
         awaitServed(7201);
     }

@@ -115,7 +115,7 @@ class OtlpIT {
         sidecar.awaitStatus(backend.endpoint(), "down");
         receiver.refuse(false);
         sidecar.awaitEvent(
-                "otlp_recovered", event -> event.path("reason").asText().startsWith("metrics are"));
+                "otlp_recovered", event -> event.path("reason").asText().startsWith("metrics: "));
         assertThat(sidecar.events())
                 .filteredOn(event -> event.path("event").asText().equals("otlp_failed")
                         && event.path("reason").asText().startsWith("metrics"))

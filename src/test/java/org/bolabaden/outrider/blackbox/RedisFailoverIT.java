@@ -87,18 +87,20 @@ class RedisFailoverIT {
             assertThat(writers.errors()).hasSize(CONNECTIONS).noneMatch(error -> error.contains("NOREPLICAS"));
             site.fleet.awaitQuiet();
 
-            writers.kill(site.redis(1));
+            // On a busy machine the restart has caused a failover.
+            RedisProcess primary = site.fleet.primary();
+            writers.kill(primary);
             RedisWriters.sendAndGiveUp(site.port, "abandoned", 1, Duration.ZERO);
             await().atMost(Sidecar.TIMEOUT)
                     .until(() -> site.edge
                             .ask("show stat")
                             .lines()
                             .noneMatch(row -> row.startsWith("redis-main")
-                                    && row.contains("" + site.redis(1).port())
+                                    && row.contains("" + primary.port())
                                     && row.contains(",UP,")));
             RedisWriters.sendAndGiveUp(site.port, "large", 60_000, Duration.ZERO);
             RedisWriters.sendAndGiveUp(site.port, "late", 60_000, Duration.ofMillis(400));
-            RedisProcess next = site.fleet.awaitOtherThan(site.redis(1));
+            RedisProcess next = site.fleet.awaitOtherThan(primary);
             site.awaitWriteTo(next);
             writers.awaitWrites();
 
