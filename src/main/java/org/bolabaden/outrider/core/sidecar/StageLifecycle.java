@@ -55,7 +55,6 @@ public final class StageLifecycle {
             RegistryReloader reloader,
             Routing routing,
             PlannerThread planner) {
-
         this.configuration = configuration;
         this.eventLog = eventLog;
         this.reloader = reloader;

@@ -71,7 +71,6 @@ public final class RegistryLoader {
             YamlFileDecodeOptions options,
             RegistryAssembler assembler,
             ErrorCollector errors) {
-
         this.origin = origin;
         this.base = Optional.ofNullable(source.getParent()).orElse(Path.of(""));
         this.errors = errors;

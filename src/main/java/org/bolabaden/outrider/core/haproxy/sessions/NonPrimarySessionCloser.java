@@ -190,7 +190,6 @@ public final class NonPrimarySessionCloser implements PrimaryFailoverListener, S
     }
 
     private CurrentWorkerSessions.@Nullable Found inCurrent(SinglePrimaryBackends pools) {
-
         try {
             return current.cut(Set.copyOf(pools.pools().keySet()), this::stale);
         } catch (IOException gone) {

@@ -220,14 +220,12 @@ public final class HaproxyReconcileLoop implements Stage {
 
     /** Runs one iteration of the reconcile loop: the work that is due, or was requested since the last iteration. */
     void iterate() {
-
         try {
             pidTracker.throwTimeout();
             step(ticker.nanos());
             if (!reconciler.renewHolds() || !reconciler.glance()) {
                 fullPass();
             }
-
         } catch (FollowingLimit.Exceeded tooLarge) {
             stopFollowing(tooLarge);
         } catch (IOException gone) {

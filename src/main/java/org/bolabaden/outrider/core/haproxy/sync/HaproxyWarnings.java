@@ -48,7 +48,6 @@ final class HaproxyWarnings {
             ServiceName name = service.service().name();
             if (mapping.backends().containsKey(name) || service.service().isFollowed()) {
                 missingSince.remove(name);
-
             } else if (service.service().section() == RegistrySection.TCP
                     && missingSince.computeIfAbsent(name, first -> plan.sequence()) <= delivered) {
                 missing.add(Fault.of(Event.warn("haproxy_backend_missing")

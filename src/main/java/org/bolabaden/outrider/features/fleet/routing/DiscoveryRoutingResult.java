@@ -110,7 +110,6 @@ public final class DiscoveryRoutingResult {
 
     /** Returns the events for what has changed since an earlier decision, or since the state was saved. */
     Stream<Event> events(Optional<DiscoveryRoutingResult> before, PreviousRoutingState earlier) {
-
         return Stream.of(
                         before.filter(last -> !last.discovered.equals(discovered)).stream()
                                 .flatMap(last -> discovered.eventsSince(last.discovered)),

@@ -265,7 +265,6 @@ final class FleetRoutingInputSources implements AutoCloseable {
 
     @Override
     public void close() {
-
         links.close();
         passthrough.close();
         relay.close();

@@ -305,7 +305,6 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
 
     @Override
     public synchronized void configure(Configuration running) {
-
         filter = filter.or(() -> DockerFilter.of(running.settings())
                 .map(found -> new DockerFilterUpdater(found, routing::decision, boot, sources, events)));
         // Without discovery, only the peers' reports change a decision: they say which nodes are private.

@@ -117,7 +117,6 @@ public final class OutputStateStore {
             makeHome(home);
             OutputStateCodec.write(home.resolve("record.json"), output, state);
             unsaved.remove(output);
-
         } catch (IOException full) {
             unsaved.put(output, state);
             refuse(this::unwritten, home, full);
