@@ -97,9 +97,9 @@ abstract class LibraryRules {
         assertThat(callersOf(ROOT + "support.observe.MetricsWriter", "sample"))
                 .containsExactly(
                         "core.haproxy.traffic.TrafficMetrics",
-                        "features.fleet.traefik.TraefikMetricsExporter",
                         "core.plan.BackendStateMetrics",
-                        "core.report.traffic.RequestMetrics");
+                        "core.report.traffic.RequestMetrics",
+                        "features.fleet.traefik.TraefikMetricsExporter");
         assertThat(classes.stream().filter(type -> type.isAssignableTo(io.prometheus.client.Collector.class)))
                 .isEmpty();
         assertThat(callersOf("io.prometheus.client.CollectorRegistry", "register"))

@@ -18,9 +18,9 @@ import org.bolabaden.outrider.features.fleet.discovery.connectivity.NodeEntryPoi
 import org.bolabaden.outrider.features.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.features.fleet.discovery.connectivity.PassthroughPortProber;
 import org.bolabaden.outrider.features.fleet.holders.PeerHolderReports;
+import org.bolabaden.outrider.features.fleet.reports.LatestPeerReports;
+import org.bolabaden.outrider.features.fleet.reports.LocalRoutingReport;
 import org.bolabaden.outrider.features.fleet.routing.FleetRoutingInput;
-import org.bolabaden.outrider.features.fleet.routing.reports.LatestPeerReports;
-import org.bolabaden.outrider.features.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /** What a node of a case knows of the others. Every link works, and a dead node's last report stays. */

@@ -38,7 +38,7 @@ import org.bolabaden.outrider.core.plan.ServicePlan;
 import org.bolabaden.outrider.core.report.api.json.PrimaryJson;
 import org.bolabaden.outrider.core.report.api.json.ServiceJson;
 import org.bolabaden.outrider.features.fleet.ownership.FleetExposure;
-import org.bolabaden.outrider.features.fleet.peers.RoutingFromSavedState;
+import org.bolabaden.outrider.features.fleet.routing.RoutingFromSavedState;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.features.fleet.docker.Container;
 import org.bolabaden.outrider.features.fleet.docker.DockerApi;
 import org.bolabaden.outrider.features.fleet.docker.DockerFilter;
 import org.bolabaden.outrider.features.fleet.docker.RefusedContainers;
-import org.bolabaden.outrider.features.fleet.routing.reports.FleetRouteClaims;
+import org.bolabaden.outrider.features.fleet.reports.FleetRouteClaims;
 import org.bolabaden.outrider.features.fleet.routing.saved.RoutingStateStore;
 import org.bolabaden.outrider.features.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.support.events.Event;

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.features.fleet.holders.ApplicationId;
 import org.bolabaden.outrider.features.fleet.ownership.AbsentNodes;
 import org.bolabaden.outrider.features.fleet.ownership.HostNameOwnershipRules;
 import org.bolabaden.outrider.features.fleet.ownership.RouteClaim;
-import org.bolabaden.outrider.features.fleet.routing.reports.FleetRouteClaims;
+import org.bolabaden.outrider.features.fleet.reports.FleetRouteClaims;
 import org.bolabaden.outrider.features.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.features.fleet.traefik.model.LabelConfigParser;
 

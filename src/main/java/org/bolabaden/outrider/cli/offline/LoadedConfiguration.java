@@ -9,7 +9,7 @@ import org.bolabaden.outrider.core.config.running.RegistryHistory;
 import org.bolabaden.outrider.core.config.settings.NodeSettings;
 import org.bolabaden.outrider.core.config.yaml.ConfigurationException;
 import org.bolabaden.outrider.core.haproxy.follow.HaproxyBackendDiscovery;
-import org.bolabaden.outrider.features.fleet.peers.RoutingFromSavedState;
+import org.bolabaden.outrider.features.fleet.routing.RoutingFromSavedState;
 
 /**
  * The whole configuration, as a command loads it.

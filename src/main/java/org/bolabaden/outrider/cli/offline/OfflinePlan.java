@@ -13,7 +13,7 @@ import org.bolabaden.outrider.core.config.settings.NodeSettings;
 import org.bolabaden.outrider.core.config.settings.NodeSettings.Template;
 import org.bolabaden.outrider.core.config.yaml.ConfigurationException;
 import org.bolabaden.outrider.core.plan.Plan;
-import org.bolabaden.outrider.features.fleet.peers.RoutingFromSavedState;
+import org.bolabaden.outrider.features.fleet.routing.RoutingFromSavedState;
 import org.bolabaden.outrider.features.outputs.OutputUpdaterFactory;
 import org.bolabaden.outrider.features.outputs.render.OutputStatus;
 import org.bolabaden.outrider.features.outputs.render.OutputUpdater;

@@ -11,7 +11,7 @@ import org.bolabaden.outrider.features.distribution.git.GitPollingStage;
 import org.bolabaden.outrider.features.distribution.replication.HarmfulRegistryEditGuard;
 import org.bolabaden.outrider.features.distribution.replication.LocalRegistryVersion;
 import org.bolabaden.outrider.features.fleet.peers.PeerReportTracker;
-import org.bolabaden.outrider.features.fleet.peers.RoutingFromSavedState;
+import org.bolabaden.outrider.features.fleet.routing.RoutingFromSavedState;
 
 /** The registry's files as distribution.yaml has them brought here. A change that would harm the fleet is held. */
 @Singleton

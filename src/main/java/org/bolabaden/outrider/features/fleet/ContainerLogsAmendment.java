@@ -17,7 +17,7 @@ import org.bolabaden.outrider.features.fleet.discovery.RoutesReportedHealthyToPe
 import org.bolabaden.outrider.features.fleet.discovery.routes.RouteHealthReport;
 import org.bolabaden.outrider.features.fleet.peers.PeerReportTracker;
 import org.bolabaden.outrider.features.fleet.peers.Peers;
-import org.bolabaden.outrider.features.fleet.routing.ContainerNamesByService;
+import org.bolabaden.outrider.features.fleet.reports.ContainerNamesByService;
 import org.bolabaden.outrider.features.fleet.routing.CurrentRouting;
 import org.bolabaden.outrider.support.events.Cause;
 import org.bolabaden.outrider.support.events.CauseKind;

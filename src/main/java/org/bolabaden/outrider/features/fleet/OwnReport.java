@@ -17,9 +17,9 @@ import org.bolabaden.outrider.features.fleet.discovery.RoutesReportedHealthyToPe
 import org.bolabaden.outrider.features.fleet.peers.NodeReport;
 import org.bolabaden.outrider.features.fleet.peers.NodeReportSection;
 import org.bolabaden.outrider.features.fleet.peers.PeerReportTracker;
+import org.bolabaden.outrider.features.fleet.reports.LocalRoutingReport;
 import org.bolabaden.outrider.features.fleet.routing.CurrentRouting;
 import org.bolabaden.outrider.features.fleet.routing.RoutingDecision;
-import org.bolabaden.outrider.features.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.support.observe.SidecarStart;
 
 /** Makes what this node tells its peers of itself: the core's state, its routes, and each feature's section. */

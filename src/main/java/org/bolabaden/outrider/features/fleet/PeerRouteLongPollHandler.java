@@ -14,8 +14,8 @@ import org.bolabaden.outrider.features.fleet.discovery.routes.RouteHealthReport;
 import org.bolabaden.outrider.features.fleet.peers.NodeReport;
 import org.bolabaden.outrider.features.fleet.peers.NodeReportJson;
 import org.bolabaden.outrider.features.fleet.peers.PeerReportCollector;
+import org.bolabaden.outrider.features.fleet.reports.PendingLongPolls;
 import org.bolabaden.outrider.features.fleet.routing.CurrentRouting;
-import org.bolabaden.outrider.features.fleet.routing.reports.PendingLongPolls;
 import org.bolabaden.outrider.support.observe.MemoizedResult;
 import org.jspecify.annotations.Nullable;
 

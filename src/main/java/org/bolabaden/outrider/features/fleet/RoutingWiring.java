@@ -13,11 +13,11 @@ import org.bolabaden.outrider.features.fleet.discovery.RoutesReportedHealthyToPe
 import org.bolabaden.outrider.features.fleet.discovery.connectivity.TraefikReachabilityMonitor;
 import org.bolabaden.outrider.features.fleet.docker.DockerContainerWatcher;
 import org.bolabaden.outrider.features.fleet.peers.PeerReportTracker;
+import org.bolabaden.outrider.features.fleet.reports.PendingLongPolls;
 import org.bolabaden.outrider.features.fleet.routing.CurrentRouting;
 import org.bolabaden.outrider.features.fleet.routing.LatestRouting;
 import org.bolabaden.outrider.features.fleet.routing.RoutingDecisionLoop;
 import org.bolabaden.outrider.features.fleet.routing.TurnEligibilityEvaluator;
-import org.bolabaden.outrider.features.fleet.routing.reports.PendingLongPolls;
 import org.bolabaden.outrider.features.fleet.traefik.RouterWriter;
 import org.bolabaden.outrider.features.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.support.observe.Topic;

@@ -30,7 +30,7 @@ import org.bolabaden.outrider.core.operate.DrainFollower;
 import org.bolabaden.outrider.features.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.features.fleet.peers.NodeReport;
 import org.bolabaden.outrider.features.fleet.peers.PeerReportTracker;
-import org.bolabaden.outrider.features.fleet.routing.ContainerNamesByService;
+import org.bolabaden.outrider.features.fleet.reports.ContainerNamesByService;
 import org.bolabaden.outrider.features.fleet.routing.CurrentRouting;
 
 /**

@@ -28,7 +28,7 @@ import org.bolabaden.outrider.features.fleet.peers.NodeReport;
 import org.bolabaden.outrider.features.fleet.peers.Peer;
 import org.bolabaden.outrider.features.fleet.peers.PeerReportTracker;
 import org.bolabaden.outrider.features.fleet.peers.Peers;
-import org.bolabaden.outrider.features.fleet.routing.ContainerNamesByService;
+import org.bolabaden.outrider.features.fleet.reports.ContainerNamesByService;
 import org.bolabaden.outrider.features.fleet.routing.CurrentRouting;
 import org.bolabaden.outrider.features.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.features.frontdoor.checks.FrontDoorStage;

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.features.fleet.gone.GoneNote;
 import org.bolabaden.outrider.features.fleet.gone.GoneNotes;
 import org.bolabaden.outrider.features.fleet.gone.RouteClaimKey;
 import org.bolabaden.outrider.features.fleet.holders.StoredHolders;
-import org.bolabaden.outrider.features.fleet.routing.reports.FleetRouteClaims;
+import org.bolabaden.outrider.features.fleet.reports.FleetRouteClaims;
 import org.bolabaden.outrider.features.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.support.events.Cause;
 import org.bolabaden.outrider.support.events.CauseKind;

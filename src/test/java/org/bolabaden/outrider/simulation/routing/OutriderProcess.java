@@ -12,12 +12,12 @@ import org.bolabaden.outrider.core.health.drain.LocalDrains;
 import org.bolabaden.outrider.features.fleet.discovery.passthrough.PassthroughStateFile;
 import org.bolabaden.outrider.features.fleet.peers.NodeReport;
 import org.bolabaden.outrider.features.fleet.peers.NodeReportJson;
+import org.bolabaden.outrider.features.fleet.reports.LocalRoutingReport;
 import org.bolabaden.outrider.features.fleet.routing.FleetRoutingCalculator;
 import org.bolabaden.outrider.features.fleet.routing.FleetRoutingInput;
 import org.bolabaden.outrider.features.fleet.routing.KeptResults;
 import org.bolabaden.outrider.features.fleet.routing.PreviousRoutingState;
 import org.bolabaden.outrider.features.fleet.routing.RoutingDecision;
-import org.bolabaden.outrider.features.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.features.fleet.routing.saved.SavedRouting;
 
 /**

@@ -22,7 +22,7 @@ import org.bolabaden.outrider.features.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.features.fleet.gone.GoneReport;
 import org.bolabaden.outrider.features.fleet.holders.HolderReport;
 import org.bolabaden.outrider.features.fleet.ownership.NodeExposure;
-import org.bolabaden.outrider.features.fleet.routing.ContainerNamesByService;
+import org.bolabaden.outrider.features.fleet.reports.ContainerNamesByService;
 import org.bolabaden.outrider.support.events.SiteRequestPathFault;
 
 /**

@@ -19,7 +19,7 @@ import org.bolabaden.outrider.features.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.features.fleet.gone.GoneReport;
 import org.bolabaden.outrider.features.fleet.holders.HolderReport;
 import org.bolabaden.outrider.features.fleet.ownership.NodeExposure;
-import org.bolabaden.outrider.features.fleet.routing.ContainerNamesByService;
+import org.bolabaden.outrider.features.fleet.reports.ContainerNamesByService;
 import org.bolabaden.outrider.support.events.SiteRequestPathFault;
 
 /** The parts of a {@link NodeReport} that a copy may change. */

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.features.fleet.discovery.routes.RouteJson;
 import org.bolabaden.outrider.features.fleet.holders.ClaimRank;
 import org.bolabaden.outrider.features.fleet.holders.HolderRecord;
 import org.bolabaden.outrider.features.fleet.holders.HolderReport;
-import org.bolabaden.outrider.features.fleet.routing.reports.RouteHolderElectionReportJson;
+import org.bolabaden.outrider.features.fleet.reports.RouteHolderElectionReportJson;
 import org.bolabaden.outrider.support.json.JsonTrees;
 import org.bolabaden.outrider.support.observe.KeyedMemoizer;
 

@@ -26,7 +26,7 @@ import org.bolabaden.outrider.core.config.values.NodeName;
 import org.bolabaden.outrider.core.health.probe.ProbeRequestCountExchange;
 import org.bolabaden.outrider.features.fleet.ownership.NodeExposure;
 import org.bolabaden.outrider.features.fleet.peers.auth.PeerToken;
-import org.bolabaden.outrider.features.fleet.routing.reports.LatestPeerReports;
+import org.bolabaden.outrider.features.fleet.reports.LatestPeerReports;
 import org.bolabaden.outrider.features.fleet.traefik.PassthroughRouters;
 import org.bolabaden.outrider.support.events.Cause;
 import org.bolabaden.outrider.support.events.DiagnosticsProvider;

@@ -30,7 +30,7 @@ import org.bolabaden.outrider.features.fleet.gone.GoneReport;
 import org.bolabaden.outrider.features.fleet.holders.HolderReport;
 import org.bolabaden.outrider.features.fleet.holders.PeerHolderReports;
 import org.bolabaden.outrider.features.fleet.ownership.NodeExposure;
-import org.bolabaden.outrider.features.fleet.routing.reports.LatestPeerReports;
+import org.bolabaden.outrider.features.fleet.reports.LatestPeerReports;
 
 /**
  * The other sidecars, as this node sees them. Immutable and pure.

@@ -11,8 +11,8 @@ import org.bolabaden.outrider.features.fleet.docker.DockerFilter;
 import org.bolabaden.outrider.features.fleet.holders.FleetView;
 import org.bolabaden.outrider.features.fleet.holders.HolderStep;
 import org.bolabaden.outrider.features.fleet.holders.StoredHolders;
-import org.bolabaden.outrider.features.fleet.routing.reports.ConfiguredNodes;
-import org.bolabaden.outrider.features.fleet.routing.reports.LatestPeerReports;
+import org.bolabaden.outrider.features.fleet.reports.ConfiguredNodes;
+import org.bolabaden.outrider.features.fleet.reports.LatestPeerReports;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**

@@ -19,6 +19,7 @@ import org.bolabaden.outrider.features.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.features.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.features.fleet.docker.Container;
 import org.bolabaden.outrider.features.fleet.docker.LocalPublishedServices.NotReached;
+import org.bolabaden.outrider.features.fleet.reports.ContainerNamesByService;
 import org.bolabaden.outrider.support.events.Cause;
 import org.bolabaden.outrider.support.events.SiteRequestPathFault;
 import org.bolabaden.outrider.support.observe.MemoizedResult;

@@ -16,8 +16,8 @@ import org.bolabaden.outrider.features.fleet.docker.OutriderLabels;
 import org.bolabaden.outrider.features.fleet.ownership.FleetExposure;
 import org.bolabaden.outrider.features.fleet.ownership.NodeExposure;
 import org.bolabaden.outrider.features.fleet.ownership.RouteClaim;
-import org.bolabaden.outrider.features.fleet.routing.reports.ConfiguredNodes;
-import org.bolabaden.outrider.features.fleet.routing.reports.FleetRouteClaims;
+import org.bolabaden.outrider.features.fleet.reports.ConfiguredNodes;
+import org.bolabaden.outrider.features.fleet.reports.FleetRouteClaims;
 
 /** The step of {@link FleetRoutingCalculator} that finds which nodes and sites are public. Pure. */
 record ExposureCollector(FleetRoutingInput input, ConfiguredNodes nodes, Map<NodeName, NodeExposure> before) {

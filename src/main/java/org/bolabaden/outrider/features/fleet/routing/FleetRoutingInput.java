@@ -14,7 +14,7 @@ import org.bolabaden.outrider.features.fleet.discovery.connectivity.NodeLinkRepo
 import org.bolabaden.outrider.features.fleet.discovery.passthrough.PassthroughObservedState;
 import org.bolabaden.outrider.features.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.features.fleet.holders.TurnEligibility;
-import org.bolabaden.outrider.features.fleet.routing.reports.LatestPeerReports;
+import org.bolabaden.outrider.features.fleet.reports.LatestPeerReports;
 
 /**
  * Everything that the routing of this node depends on, at one moment. Immutable. A source only replaces its part.

@@ -33,7 +33,7 @@ import org.bolabaden.outrider.features.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.features.fleet.holders.StoredHolders;
 import org.bolabaden.outrider.features.fleet.holders.TurnEligibility;
 import org.bolabaden.outrider.features.fleet.peers.PeerLiveness;
-import org.bolabaden.outrider.features.fleet.routing.reports.LatestPeerReports;
+import org.bolabaden.outrider.features.fleet.reports.LatestPeerReports;
 import org.bolabaden.outrider.features.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.features.fleet.traefik.TraefikApi;
 import org.bolabaden.outrider.features.fleet.traefik.TraefikPoller;

@@ -23,8 +23,8 @@ import org.bolabaden.outrider.features.fleet.gone.GoneServicesResult;
 import org.bolabaden.outrider.features.fleet.gone.RouteClaimKey;
 import org.bolabaden.outrider.features.fleet.ownership.RouteClaim;
 import org.bolabaden.outrider.features.fleet.ownership.StoppedContainerClaimRetention;
-import org.bolabaden.outrider.features.fleet.routing.reports.ConfiguredNodes;
-import org.bolabaden.outrider.features.fleet.routing.reports.FleetRouteClaims;
+import org.bolabaden.outrider.features.fleet.reports.ConfiguredNodes;
+import org.bolabaden.outrider.features.fleet.reports.FleetRouteClaims;
 
 /**
  * What one decision leaves to the next about gone names. Immutable and pure.

@@ -22,7 +22,7 @@ import org.bolabaden.outrider.features.fleet.holders.HolderStep;
 import org.bolabaden.outrider.features.fleet.holders.StoredHolders;
 import org.bolabaden.outrider.features.fleet.holders.TurnHandovers;
 import org.bolabaden.outrider.features.fleet.ownership.ClaimedPlace;
-import org.bolabaden.outrider.features.fleet.routing.reports.ConfiguredNodes;
+import org.bolabaden.outrider.features.fleet.reports.ConfiguredNodes;
 import org.bolabaden.outrider.features.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.features.fleet.routing.services.HolderCandidateCollector;
 

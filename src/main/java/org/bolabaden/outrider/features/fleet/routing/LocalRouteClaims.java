@@ -16,7 +16,7 @@ import org.bolabaden.outrider.features.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.features.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.features.fleet.ownership.ClaimedPlace;
 import org.bolabaden.outrider.features.fleet.ownership.StoppedContainerClaimRetention;
-import org.bolabaden.outrider.features.fleet.routing.reports.FleetRouteClaims;
+import org.bolabaden.outrider.features.fleet.reports.FleetRouteClaims;
 
 /**
  * The one memory of what this node shares by all kinds of label, with what has

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.features.fleet.docker.RouterLabelSettings;
 import org.bolabaden.outrider.features.fleet.gone.GoneService;
 import org.bolabaden.outrider.features.fleet.ownership.ClaimedPlace;
 import org.bolabaden.outrider.features.fleet.ownership.NodeExposure;
-import org.bolabaden.outrider.features.fleet.routing.reports.ConfiguredNodes;
+import org.bolabaden.outrider.features.fleet.reports.ConfiguredNodes;
 import org.bolabaden.outrider.features.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.support.events.SiteRequestPathFault;
 

@@ -14,8 +14,8 @@ import org.bolabaden.outrider.features.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.features.fleet.docker.services.NodeRenameMigrator;
 import org.bolabaden.outrider.features.fleet.docker.services.PeerContainers;
 import org.bolabaden.outrider.features.fleet.ownership.StoppedContainerClaimRetention;
-import org.bolabaden.outrider.features.fleet.routing.reports.ConfiguredNodes;
-import org.bolabaden.outrider.features.fleet.routing.reports.LatestPeerReports;
+import org.bolabaden.outrider.features.fleet.reports.ConfiguredNodes;
+import org.bolabaden.outrider.features.fleet.reports.LatestPeerReports;
 
 /**
  * The latest routes of every node, this one included, by all kinds of label. A node that is out of reach keeps its last

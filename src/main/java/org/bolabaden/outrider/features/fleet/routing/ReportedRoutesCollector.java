@@ -24,8 +24,8 @@ import org.bolabaden.outrider.features.fleet.holders.ClaimRank;
 import org.bolabaden.outrider.features.fleet.holders.ClaimRankMerger;
 import org.bolabaden.outrider.features.fleet.holders.FleetView;
 import org.bolabaden.outrider.features.fleet.ownership.StoppedContainerClaimRetention;
-import org.bolabaden.outrider.features.fleet.routing.reports.ConfiguredNodes;
-import org.bolabaden.outrider.features.fleet.routing.reports.FleetRouteClaims;
+import org.bolabaden.outrider.features.fleet.reports.ConfiguredNodes;
+import org.bolabaden.outrider.features.fleet.reports.FleetRouteClaims;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**

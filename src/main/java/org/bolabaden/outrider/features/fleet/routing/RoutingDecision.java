@@ -15,7 +15,7 @@ import org.bolabaden.outrider.features.fleet.docker.ContainerInTransition;
 import org.bolabaden.outrider.features.fleet.docker.ContainerStates;
 import org.bolabaden.outrider.features.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.features.fleet.ownership.FleetExposure;
-import org.bolabaden.outrider.features.fleet.routing.reports.LocalRoutingReport;
+import org.bolabaden.outrider.features.fleet.reports.LocalRoutingReport;
 import org.bolabaden.outrider.features.fleet.routing.services.PrivateSiteCauses;
 import org.bolabaden.outrider.support.events.Cause;
 

@@ -32,7 +32,7 @@ import org.bolabaden.outrider.features.fleet.holders.StoredHolders;
 import org.bolabaden.outrider.features.fleet.holders.TurnEligibility;
 import org.bolabaden.outrider.features.fleet.peers.PeerLiveness;
 import org.bolabaden.outrider.features.fleet.peers.PeerReportTracker;
-import org.bolabaden.outrider.features.fleet.routing.reports.PendingLongPolls;
+import org.bolabaden.outrider.features.fleet.reports.PendingLongPolls;
 import org.bolabaden.outrider.features.fleet.routing.saved.RoutingStateStore;
 import org.bolabaden.outrider.features.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.support.events.Cause;

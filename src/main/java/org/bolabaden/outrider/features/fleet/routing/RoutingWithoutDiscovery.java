@@ -9,10 +9,10 @@ import org.bolabaden.outrider.features.fleet.discovery.connectivity.HopProbeSnap
 import org.bolabaden.outrider.features.fleet.discovery.hops.HopChoices;
 import org.bolabaden.outrider.features.fleet.gone.GoneServices;
 import org.bolabaden.outrider.features.fleet.ownership.FleetExposure;
+import org.bolabaden.outrider.features.fleet.reports.ConfiguredNodes;
+import org.bolabaden.outrider.features.fleet.reports.FleetRouteClaims;
+import org.bolabaden.outrider.features.fleet.reports.LocalRoutingReport;
 import org.bolabaden.outrider.features.fleet.routing.names.RequestedNames;
-import org.bolabaden.outrider.features.fleet.routing.reports.ConfiguredNodes;
-import org.bolabaden.outrider.features.fleet.routing.reports.FleetRouteClaims;
-import org.bolabaden.outrider.features.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.features.fleet.routing.services.PrivateSiteApplier;
 
 /**

@@ -19,7 +19,7 @@ import org.bolabaden.outrider.core.health.drain.LocalDrains;
 import org.bolabaden.outrider.core.health.drain.RemainingSessions;
 import org.bolabaden.outrider.core.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.features.fleet.docker.ContainerSummary;
-import org.bolabaden.outrider.features.fleet.routing.ContainerNamesByService;
+import org.bolabaden.outrider.features.fleet.reports.ContainerNamesByService;
 import org.bolabaden.outrider.support.events.Event;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

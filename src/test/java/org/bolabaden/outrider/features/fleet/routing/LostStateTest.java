@@ -15,7 +15,7 @@ import org.bolabaden.outrider.features.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.features.fleet.discovery.routes.TestRoutes;
 import org.bolabaden.outrider.features.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.features.fleet.holders.ClaimRank;
-import org.bolabaden.outrider.features.fleet.routing.reports.LocalRoutingReport;
+import org.bolabaden.outrider.features.fleet.reports.LocalRoutingReport;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -11,7 +11,7 @@ import org.bolabaden.outrider.core.config.Service;
 import org.bolabaden.outrider.core.config.values.NodeName;
 import org.bolabaden.outrider.features.fleet.discovery.routes.TestRoutes;
 import org.bolabaden.outrider.features.fleet.ownership.NodeExposure;
-import org.bolabaden.outrider.features.fleet.routing.reports.LocalRoutingReport;
+import org.bolabaden.outrider.features.fleet.reports.LocalRoutingReport;
 import org.bolabaden.outrider.features.fleet.routing.saved.RoutingStateStore;
 import org.bolabaden.outrider.features.fleet.traefik.model.ApiConfigParser;
 import org.bolabaden.outrider.features.fleet.traefik.model.Configs;

@@ -22,7 +22,7 @@ import org.bolabaden.outrider.features.fleet.docker.SimulatedDocker;
 import org.bolabaden.outrider.features.fleet.holders.HolderAdmission;
 import org.bolabaden.outrider.features.fleet.holders.HolderReport;
 import org.bolabaden.outrider.features.fleet.ownership.ClaimedPlace;
-import org.bolabaden.outrider.features.fleet.routing.reports.LocalRoutingReport;
+import org.bolabaden.outrider.features.fleet.reports.LocalRoutingReport;
 import org.bolabaden.outrider.features.fleet.routing.saved.RoutingStateStore;
 import org.bolabaden.outrider.features.fleet.routing.services.ContainerAdmission;
 import org.bolabaden.outrider.features.fleet.traefik.model.Configs;

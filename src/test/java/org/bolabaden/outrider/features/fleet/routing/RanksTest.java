@@ -18,7 +18,7 @@ import org.bolabaden.outrider.core.config.values.NodeName;
 import org.bolabaden.outrider.features.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.features.fleet.holders.ClaimRank;
 import org.bolabaden.outrider.features.fleet.holders.HolderReport;
-import org.bolabaden.outrider.features.fleet.routing.reports.FleetRouteClaims;
+import org.bolabaden.outrider.features.fleet.reports.FleetRouteClaims;
 import org.bolabaden.outrider.features.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.features.fleet.traefik.model.ApiConfigParser;
 import org.bolabaden.outrider.features.fleet.traefik.model.Configs;

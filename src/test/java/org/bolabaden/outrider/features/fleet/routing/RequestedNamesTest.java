@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.core.config.RegistrySection;
 import org.bolabaden.outrider.features.fleet.discovery.routes.TestRoutes;
 import org.bolabaden.outrider.features.fleet.docker.PublishedPortService;
-import org.bolabaden.outrider.features.fleet.routing.reports.LocalRoutingReport;
+import org.bolabaden.outrider.features.fleet.reports.LocalRoutingReport;
 import org.bolabaden.outrider.features.fleet.traefik.model.Configs;
 import org.bolabaden.outrider.features.fleet.traefik.model.TraefikConfig;
 import org.junit.jupiter.api.Test;

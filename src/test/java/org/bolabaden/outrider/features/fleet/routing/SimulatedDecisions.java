@@ -13,7 +13,7 @@ import org.bolabaden.outrider.features.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.features.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.features.fleet.ownership.FleetExposure;
 import org.bolabaden.outrider.features.fleet.ownership.StoppedContainerClaimRetention;
-import org.bolabaden.outrider.features.fleet.routing.reports.LocalRoutingReport;
+import org.bolabaden.outrider.features.fleet.reports.LocalRoutingReport;
 import org.bolabaden.outrider.features.fleet.routing.saved.RoutingStateStore;
 import org.bolabaden.outrider.features.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.support.events.Cause;

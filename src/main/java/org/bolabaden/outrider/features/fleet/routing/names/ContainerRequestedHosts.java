@@ -17,7 +17,7 @@ import org.bolabaden.outrider.features.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.features.fleet.ownership.FleetExposure;
 import org.bolabaden.outrider.features.fleet.ownership.RejectedHostNameClaim;
 import org.bolabaden.outrider.features.fleet.ownership.RouteClaim;
-import org.bolabaden.outrider.features.fleet.routing.reports.FleetRouteClaims;
+import org.bolabaden.outrider.features.fleet.reports.FleetRouteClaims;
 import org.bolabaden.outrider.features.fleet.routing.services.HostNameOwners;
 import org.bolabaden.outrider.features.fleet.routing.services.ServicesFromOutriderLabels;
 import org.bolabaden.outrider.features.fleet.traefik.model.Router;

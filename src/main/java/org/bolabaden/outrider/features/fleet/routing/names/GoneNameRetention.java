@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.features.fleet.gone.GoneService;
 import org.bolabaden.outrider.features.fleet.gone.GoneServices;
 import org.bolabaden.outrider.features.fleet.gone.RouteClaimKey;
-import org.bolabaden.outrider.features.fleet.routing.reports.FleetRouteClaims;
+import org.bolabaden.outrider.features.fleet.reports.FleetRouteClaims;
 
 /**
  * Keeps the names that are down in the {@link RequestedNames}, and takes those out that were removed or forgotten.

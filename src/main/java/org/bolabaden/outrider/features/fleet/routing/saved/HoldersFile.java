@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.bolabaden.outrider.features.fleet.holders.StoredHolders;
-import org.bolabaden.outrider.features.fleet.routing.reports.RouteHolderElectionReportJson;
+import org.bolabaden.outrider.features.fleet.reports.RouteHolderElectionReportJson;
 import org.bolabaden.outrider.support.events.Event;
 import org.bolabaden.outrider.support.events.EventSink;
 import org.bolabaden.outrider.support.files.StateFile;

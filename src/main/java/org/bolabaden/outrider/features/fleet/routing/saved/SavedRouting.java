@@ -12,7 +12,7 @@ import org.bolabaden.outrider.features.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.features.fleet.docker.services.SavedContainersFile;
 import org.bolabaden.outrider.features.fleet.gone.GoneNotes;
 import org.bolabaden.outrider.features.fleet.holders.StoredHolders;
-import org.bolabaden.outrider.features.fleet.routing.reports.ConfiguredNodes;
+import org.bolabaden.outrider.features.fleet.reports.ConfiguredNodes;
 
 /**
  * The part of a decision that survives a restart, so that a restarted Outrider changes no route and still serves the

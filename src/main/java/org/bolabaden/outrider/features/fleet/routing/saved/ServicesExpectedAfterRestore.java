@@ -15,7 +15,7 @@ import org.bolabaden.outrider.features.fleet.gone.GoneNote;
 import org.bolabaden.outrider.features.fleet.gone.GoneNotes;
 import org.bolabaden.outrider.features.fleet.gone.RouteClaimKey;
 import org.bolabaden.outrider.features.fleet.ownership.RouteClaim;
-import org.bolabaden.outrider.features.fleet.routing.reports.FleetRouteClaims;
+import org.bolabaden.outrider.features.fleet.reports.FleetRouteClaims;
 import org.bolabaden.outrider.support.events.EventSink;
 import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
 import org.bolabaden.outrider.support.files.StateFile;

@@ -27,7 +27,7 @@ import org.bolabaden.outrider.features.fleet.ownership.AbsentNodes;
 import org.bolabaden.outrider.features.fleet.ownership.ClaimedPlace;
 import org.bolabaden.outrider.features.fleet.ownership.HostNameOwnershipRules;
 import org.bolabaden.outrider.features.fleet.ownership.RouteClaim;
-import org.bolabaden.outrider.features.fleet.routing.reports.FleetRouteClaims;
+import org.bolabaden.outrider.features.fleet.reports.FleetRouteClaims;
 import org.bolabaden.outrider.features.fleet.traefik.model.LabelConfigParser;
 
 /**

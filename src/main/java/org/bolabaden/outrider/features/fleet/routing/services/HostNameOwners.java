@@ -30,7 +30,7 @@ import org.bolabaden.outrider.features.fleet.ownership.RejectedHostNameClaim;
 import org.bolabaden.outrider.features.fleet.ownership.RouteClaim;
 import org.bolabaden.outrider.features.fleet.ownership.StoppedContainerClaimRetention;
 import org.bolabaden.outrider.features.fleet.ownership.StricterCopyRule;
-import org.bolabaden.outrider.features.fleet.routing.reports.FleetRouteClaims;
+import org.bolabaden.outrider.features.fleet.reports.FleetRouteClaims;
 
 /**
  * The owners of all host names that containers ask for, by Traefik's labels or by {@code outrider.http}. Pure, and

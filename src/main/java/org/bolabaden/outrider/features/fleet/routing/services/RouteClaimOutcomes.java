@@ -26,7 +26,7 @@ import org.bolabaden.outrider.features.fleet.ownership.FleetExposure;
 import org.bolabaden.outrider.features.fleet.ownership.HostNameOwnershipRules;
 import org.bolabaden.outrider.features.fleet.ownership.RejectedHostNameClaim;
 import org.bolabaden.outrider.features.fleet.ownership.RouteClaim;
-import org.bolabaden.outrider.features.fleet.routing.reports.FleetRouteClaims;
+import org.bolabaden.outrider.features.fleet.reports.FleetRouteClaims;
 
 /** Adds to each shared claim what the decision has made of it. Pure. */
 public final class RouteClaimOutcomes {

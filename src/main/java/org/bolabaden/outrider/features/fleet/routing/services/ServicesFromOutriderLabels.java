@@ -17,7 +17,7 @@ import org.bolabaden.outrider.features.fleet.docker.services.TcpLabelConflict;
 import org.bolabaden.outrider.features.fleet.holders.HolderOutcome;
 import org.bolabaden.outrider.features.fleet.ownership.HostNameOwnership;
 import org.bolabaden.outrider.features.fleet.ownership.RouteClaim;
-import org.bolabaden.outrider.features.fleet.routing.reports.ConfiguredNodes;
+import org.bolabaden.outrider.features.fleet.reports.ConfiguredNodes;
 
 /**
  * The services that containers get by Outrider's own labels. Pure.

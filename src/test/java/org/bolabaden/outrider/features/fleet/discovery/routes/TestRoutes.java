@@ -26,7 +26,7 @@ import org.bolabaden.outrider.features.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.features.fleet.gone.GoneNotes;
 import org.bolabaden.outrider.features.fleet.holders.HolderOutcome;
 import org.bolabaden.outrider.features.fleet.ownership.AbsentNodes;
-import org.bolabaden.outrider.features.fleet.routing.reports.FleetRouteClaims;
+import org.bolabaden.outrider.features.fleet.reports.FleetRouteClaims;
 import org.bolabaden.outrider.features.fleet.routing.services.HostNameOwners;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.bolabaden.outrider.support.names.Endpoint;

@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.features.fleet.routing.reports;
+package org.bolabaden.outrider.features.fleet.reports;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quarkus.runtime.annotations.RegisterForReflection;

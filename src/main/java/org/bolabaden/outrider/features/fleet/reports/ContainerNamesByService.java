@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.features.fleet.routing;
+package org.bolabaden.outrider.features.fleet.reports;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -18,7 +18,7 @@ public record ContainerNamesByService(Map<String, List<ContainerSummary>> byServ
     public static final ContainerNamesByService NONE = new ContainerNamesByService(Map.of());
 
     /** Finds the containers of this node's claims. A refused container stands behind no copy. */
-    static ContainerNamesByService of(List<RouteClaimOutcome> own, LocalPublishedServices docker) {
+    public static ContainerNamesByService of(List<RouteClaimOutcome> own, LocalPublishedServices docker) {
         ContainersByLabelLookup lookup = new ContainersByLabelLookup(docker);
         Map<String, List<ContainerSummary>> found = new HashMap<>();
         for (RouteClaimOutcome copy : own) {

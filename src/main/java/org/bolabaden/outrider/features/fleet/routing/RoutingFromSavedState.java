@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.features.fleet.peers;
+package org.bolabaden.outrider.features.fleet.routing;
 
 import java.io.IOException;
 import java.time.Instant;
@@ -17,11 +17,8 @@ import org.bolabaden.outrider.features.fleet.discovery.hops.NodeCaCertificates;
 import org.bolabaden.outrider.features.fleet.discovery.passthrough.PassthroughObservedState;
 import org.bolabaden.outrider.features.fleet.ownership.FleetExposure;
 import org.bolabaden.outrider.features.fleet.ownership.NodeExposure;
-import org.bolabaden.outrider.features.fleet.routing.FleetRoutingCalculator;
-import org.bolabaden.outrider.features.fleet.routing.FleetRoutingInput;
-import org.bolabaden.outrider.features.fleet.routing.PreviousRoutingState;
-import org.bolabaden.outrider.features.fleet.routing.RoutingDecision;
-import org.bolabaden.outrider.features.fleet.routing.reports.LatestPeerReports;
+import org.bolabaden.outrider.features.fleet.peers.PeerReportsFile;
+import org.bolabaden.outrider.features.fleet.reports.LatestPeerReports;
 import org.bolabaden.outrider.features.fleet.routing.saved.RoutingStateStore;
 import org.bolabaden.outrider.features.fleet.routing.saved.SavedRouting;
 

@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.features.fleet.routing.reports;
+package org.bolabaden.outrider.features.fleet.reports;
 
 import java.time.Instant;
 import java.util.ArrayList;

@@ -3,6 +3,6 @@
  * peer's request may wait. Nothing here decides who serves a name.
  */
 @NullMarked
-package org.bolabaden.outrider.features.fleet.routing.reports;
+package org.bolabaden.outrider.features.fleet.reports;
 
 import org.jspecify.annotations.NullMarked;
