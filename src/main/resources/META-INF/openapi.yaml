@@ -70,6 +70,10 @@ components:
         title: {type: string}
         status: {type: integer}
         detail: {type: string}
+        consents:
+          description: The fields of the request that would let a refused drain begin
+          type: array
+          items: {type: string, enum: [move_primary, accept_downtime, force]}
     Health:
       type: object
       properties:
