@@ -72,7 +72,7 @@ components:
         detail: {type: string}
         consents:
           description: The fields of the request that would let a refused drain begin
-          type: array
+          type: [array, "null"]
           items: {type: string, enum: [move_primary, accept_downtime, force]}
     Health:
       type: object
